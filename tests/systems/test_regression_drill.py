@@ -211,7 +211,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
         lambda d: d.file("record/PaxosHistVarAuto.json").write_bytes(
             d.file("record/PaxosHistVarAuto.json").read_bytes()[:-200]
         ),
-        ["error[ledger]: the ledger record/PaxosHistVarAuto.json is not JSON"],
+        ["error[ledger]: the ledger record/PaxosHistVarAuto.json is not valid JSON"],
     ),
     "a module deleted": (
         "paxos",
@@ -274,7 +274,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a ledger with a merge conflict": (
         "bakery",
         lambda d: d.edit("record/BakeryData.json", ('"theorems"', '<<<<<<< ours\n"theorems"')),
-        ["error[ledger]: the ledger record/BakeryData.json is not JSON"],
+        ["error[ledger]: the ledger record/BakeryData.json is not valid JSON"],
     ),
 }
 
@@ -284,7 +284,7 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
     family, edit, words = FAIL[name]
     edit(drill)
     before = {f.name: f.read_bytes() for f in drill.file("record").iterdir()}
-    done = drill.verify("ledger", "check", family, "--trust-cache")
+    done = drill.verify("ledger", "check", family, "--trust-cache", "--verbose")
     assert done.returncode == 13, done.stdout + done.stderr
     for text in words:
         assert text in done.stdout
@@ -294,7 +294,7 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
 
 def test_a_weaker_solver_is_stopped_by_name(drill: Drill) -> None:
     """cvc5 alone, on a sliver of the budget, stands for a solver that proves less than the last one did."""
-    done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001")
+    done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001", "--verbose")
     assert done.returncode == 13
     assert "error[ledger-unproved]: PaxosHistVarAuto!Inductive: no violation was found" in done.stdout
     assert "PaxosHistVarAuto!Inductive/goal is unknown" in done.stdout

@@ -65,7 +65,8 @@ def test_conjuncts_of_a_theorem_cover_checks_and_the_rest_is_tested(project):
     verdicts = {"Bounded": "proved", "Small": "proved", "no deadlock": "tested"}
     assert gate(project) == gate(project, SPEC) == (0, "passed", verdicts)
     for _ in ("cold", "from the cache"):
-        assert "tests: specs/Counter.cfg: no deadlock\n" in project.verify("all").stdout
+        said = project.verify("all").stdout
+        assert "Small        proved by CounterProof!Safe;" in said and "no deadlock  true in all 4" in said
 
 
 UNCOVERED = {
@@ -149,7 +150,9 @@ def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     ledgers = {name: data for name, data in project.state().items() if name.startswith("record")}
     assert project.verify("repair", "--write").returncode == 0
     assert ledgers.items() <= project.state().items()
-    assert said().endswith("all is proved, and a meaning has changed: verify ledger update accepts that\n")
+    assert said().endswith(
+        "all proofs pass, but the specification changed; if that was intended, run `verify ledger update`\n"
+    )
     assert project.verify("ledger", "update").returncode == 0
     assert gate(project)[:2] == (0, "passed")
 

@@ -18,6 +18,8 @@ __all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_se
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 """The values of ``--output-format``."""
+_FLAGS = {"timeout": "--query-timeout"}
+"""The flags that are not named after their settings."""
 _PATH_LISTS = ("paths", "roots", "skip_models")
 
 
@@ -42,8 +44,8 @@ class Settings:
     recheck        the share (0 to 1) of the cached results that are computed again.
     cluster        the address of a Dask scheduler whose workers prove; empty for local workers.
     ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
-    max_states     the number of states that the gate and a repair explore in a TLC model.
-    skip_models    TLC configurations, or folders with them, that the gate ignores.
+    max_states     the number of states that a check, the gate and a repair explore in a TLC model.
+    skip_models    TLC configurations, or folders with them, that are checked only if they are named.
     strict         whether an unconfirmed proof fails the run; for the gate, also any unproved theorem.
     confirm        whether to prove each obligation a second time, with another solver and another encoding.
     """
@@ -132,7 +134,7 @@ def read_settings(
         settings = _from_file(replace(settings, base=file.parent), file, table)
     settings = _from_environment(settings, environment)
     said = {key: value for key, value in given.items() if value is not None}
-    return _apply(settings, said, lambda key: f"--{key.replace('_', '-')}")
+    return _apply(settings, said, lambda key: _FLAGS.get(key, f"--{key.replace('_', '-')}"))
 
 
 def _read_toml(file: Path) -> dict[str, Any]:
@@ -266,7 +268,7 @@ def _flag(value: object) -> bool:
 def _names(value: object) -> tuple[str, ...]:
     parts = value.split(",") if isinstance(value, str) else value
     if not isinstance(parts, list | tuple) or not all(isinstance(p, str) for p in parts):
-        raise ValueError(f"names with commas between them are needed, not {value!r}")
+        raise ValueError(f"comma-separated names are needed, not {value!r}")
     names = tuple(dict.fromkeys(p.strip() for p in parts if p.strip()))
     if not names:
         raise ValueError("at least one name is needed")

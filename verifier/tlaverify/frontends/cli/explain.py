@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
+from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.signals import final_exit
 from tlaverify.frontends.cli.traces import check_module_file, write_file, write_module, write_trace
 
 if TYPE_CHECKING:
@@ -63,15 +65,16 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
     explained = found.explanations
     for name in found.contradictory:
-        console.text(f"warning: {name}: FALSE follows from what it may use, so anything does")
+        console.text(f"warning: {name}: its facts are contradictory, so they prove anything")
     console.diagnostics(found.conditions)
     if console.machine:
         reply(explain_document(found))
     if found.interrupted:
-        console.text("interrupted: nothing is said about the other steps")
+        console.text("interrupted: the other steps were not examined")
     elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
-    return explain_exit(found)
+    refuted = any(e.counterexample is not None for e in explained)
+    return final_exit(explain_exit(found), [Exit.FAILED] if refuted else [])
 
 
 command = with_flags(

@@ -2,7 +2,7 @@
 
 Before and after::
 
-    verify Paxos.tla                          verify all Paxos.tla
+    verify --threads 4 Paxos.tla              verify all Paxos.tla --jobs 4
     verify Paxos.tla --threads 4 --line 120   verify check Paxos.tla:120 --jobs 4
 """
 
@@ -17,12 +17,12 @@ _WITH_VALUE: Final = {"--threads": "--jobs", "-j": "--jobs", "--stretch": "--bud
 """Flags of tlapm that take a value, and the corresponding flags of this program."""
 
 _ALONE: Final = {
-    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache", "--strict": "--strict",
+    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache",
 }  # fmt: skip
 
 _NEEDLESS: Final = {
     "--method": 1, "--solver": 1, "--usefp": 1, "--safefp": 0, "--fpp": 0, "--nofl": 0, "--printallobs": 0,
-    "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
+    "--strict": 0, "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
 }  # fmt: skip
 """Flags of tlapm that are not needed here, with the number of their values."""
 

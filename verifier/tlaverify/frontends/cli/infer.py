@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.frontends.cli.infer_flags import InferFlags
-from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.signals import reporting, stopped_by_limits
 from tlaverify.frontends.cli.traces import check_module_file
 
 
@@ -20,7 +20,7 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.frontends.cli.reports import ENDINGS, PICTURE, formats_of
 
     if not selectors:
-        raise UsageProblem("a module's file or a folder is wanted", "verify infer specs/Lock.tla")
+        raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")
     if flags.keywords is not None:
         raise UsageProblem("-k selects steps of proofs", "select a property with --property NAME")
     if flags.max_states < 1:
@@ -47,4 +47,5 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
             results = answer_models(paths, flags, settings, console)
         else:
             results = [answer_model(paths[0], flags, settings, console)]
-    return print_document(results, several, settings, console)
+    with reporting():
+        return print_document(results, several, settings, console)

@@ -2,44 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, Literal
+from typing import TYPE_CHECKING, Literal
 
-from tlaverify.api.documents.infer import (
-    infer_command,
-    infer_document,
-    infer_exit,
-    models_document,
-    unanswered_model,
-)
+from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
 from tlaverify.api.inferring import infer_question
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.transcript import CheckRow, CheckTable
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.infer_printer import Printer
 from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
 from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Apply, Term
-from tlaverify.models.modelcheck.results import CheckKind, Status
-from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
-from tlaverify.report.answers.table import summary, table_lines, title
-from tlaverify.report.checks import CheckRow, CheckTable
+from tlaverify.kernel.term import Apply
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
-from tlaverify.search.answers.run import InferOptions, Listener
+from tlaverify.search.answers.run import InferOptions
 from tlaverify.search.answers.subject import Question
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer_flags import InferFlags
-
-_WIDTH: Final = 96
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,20 +60,26 @@ def question_of(file: Path, flags: InferFlags) -> Question:
     )
 
 
-def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Console) -> ModelResult:
-    """Answer the question that the flags ask about ``file``.  Raises UsageProblem."""
+def answer_model(
+    file: Path, flags: InferFlags, settings: Settings, console: Console, alone: bool = True
+) -> ModelResult:
+    """Answer the question that the flags ask about ``file``.  Raises UsageProblem.
+
+    alone  whether it is the command's only model.
+    """
     question = question_of(file, flags)
-    printer, workspace = _Printer(question, flags.verbose, console), Workspace()
+    printer, workspace = Printer(question, flags.verbose, console), Workspace()
     target, report = proof_file(file, flags), None
     try:
-        with Prover(options_of(settings)) as prover:
+        with Prover(options_of(settings)) as prover, ExitStack() as after_search:
             options = InferOptions(
                 settings.folders.roots, settings.budget, flags.max_states, target, partial=flags.partial
             )
             result = infer_question(question, prover, options, printer.listener(), workspace)
+            after_search.enter_context(reporting())
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
-            printer.section(table_lines(report, printer.width))
+            printer.conclude(report, alone)
             if settings.output_format == "json":
                 reply(infer_document(result))  # it stays, even if a file cannot be written
             _write_trace(report, flags, console)
@@ -101,24 +101,31 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         return failed_model(file, flags, code, tuple(error.diagnostics))
     finally:
         console.status()
-    code = infer_exit(result)
+    code, table = infer_exit(result), check_table(report)
     if target is not None and written is None and code is Exit.PROVED and proofs_of(report):
         code = Exit.INCOMPLETE
     if flags.reports:
         from tlaverify.frontends.cli.infer_report import write_reports
 
-        write_reports(
-            flags.reports,
-            report=report,
-            table=check_table(report),
-            settings=settings,
-            code=code,
-            console=console,
-            command=printer.command(),
-        )
+        with reporting():
+            write_reports(
+                flags.reports,
+                report=report,
+                table=table,
+                settings=settings,
+                code=final_exit(code, _known_exits(table)),
+                console=console,
+                command=printer.command(),
+            )
     if settings.output_format != "json":
-        return ModelResult(code, check_table(report))
-    return ModelResult(code, check_table(report), replace(infer_document(result, written), exit=code))
+        return ModelResult(code, table)
+    return ModelResult(code, table, replace(infer_document(result, written), exit=code))
+
+
+def _known_exits(table: CheckTable) -> Iterator[Exit]:
+    """The exit codes of the failures that were found, even if the run was interrupted."""
+    yield from (Exit.FAILED for row in table.rows if row.effect == "violated")
+    yield from (Exit.INTERNAL for d in table.diagnostics if d.code == "internal" and d.severity == "error")
 
 
 def failed_model(file: Path, flags: InferFlags, code: Exit, problems: tuple[Diagnostic, ...]) -> ModelResult:
@@ -153,43 +160,6 @@ def check_table(report: InferReport) -> CheckTable:
     return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
 
 
-class _Printer:
-    """Prints violations and proofs as they are found."""
-
-    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
-        self._question, self._console = question, console
-        self.width: Final = min(console.width or _WIDTH, _WIDTH)
-        self._lemmas: set[Term] | None = None if verbose else set()
-        self._printed = False
-
-    def listener(self) -> Listener:
-        console = self._console
-        return Listener(
-            console.progress,
-            console.status,
-            lambda warning: console.diagnostics([warning]),
-            lambda answer: self.section(violation_lines(answer, self.width)),
-            self._attempt,
-        )
-
-    def _attempt(self, answer: CheckAnswer) -> None:
-        if answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
-            command = self.command(answer.check.name)
-            self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))
-
-    def section(self, lines: Iterable[str]) -> None:
-        """Print lines, after an empty one if they are not the first."""
-        text = list(lines)
-        self._console.status()
-        needs_blank_line = self._printed and text and text[0]
-        self._console.lines(["", *text] if needs_blank_line else text)
-        self._printed = self._printed or bool(text)
-
-    def command(self, name: str = "") -> str:
-        """The command line that repeats the question, for the property ``name`` if it was one of several."""
-        return infer_command(self._question, name)
-
-
 def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> None:
     """Write the first violation, if that is requested."""
     if flags.itf is not None or flags.tla is not None:
@@ -208,7 +178,8 @@ def print_document(
 
     several  whether the command was about a folder or several files; JSON then has a list of models.
     """
-    code = first_of(r.code for r in results) if results else Exit.NOTHING
+    known = [code for r in results for code in (r.code, *_known_exits(r.table))]
+    code = final_exit(first_of(r.code for r in results) if results else Exit.NOTHING, known)
     if settings.output_format == "text":
         return code
     if settings.output_format != "json":
@@ -217,4 +188,4 @@ def print_document(
         console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
         return code
     documents = [result.document for result in results if result.document is not None]
-    return reply(models_document(documents) if several else documents[0])
+    return reply(replace(models_document(documents) if several else documents[0], exit=code))

@@ -25,7 +25,7 @@ from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_flags import InferFlags
 from tlaverify.frontends.cli.infer_model import ModelResult, answer_model, failed_model
-from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.signals import listen, one_command, reporting, stopped_by_limits
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.states.tlc.find import configurations_in, configurations_of, module_for, module_of
 
@@ -54,10 +54,10 @@ def answer_models(
     """
     if flags.write is not None and (settings.cluster or not flags.write.is_dir()):
         hint = "--write without a file, and without --cluster, writes a module beside each model"
-        raise UsageProblem("--write FILE is about one model", hint)
+        raise UsageProblem("--write FILE needs a single model", hint)
     for flag in ("config", "itf", "tla", "reports"):
         if getattr(flags, flag):
-            raise UsageProblem(f"--{flag.removesuffix('s')} is about one model", "name one module's file")
+            raise UsageProblem(f"--{flag.removesuffix('s')} needs a single model", "name one .tla file")
     models = list(dict.fromkeys(model for path in paths for model in _models(path)))
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]
@@ -66,21 +66,24 @@ def answer_models(
     with suppress(KeyboardInterrupt):
         if jobs <= 1 and not settings.cluster:
             for task in tasks:
-                if results:
-                    console.lines([""])
-                console.lines([f"== {task.title}"])
+                console.lines(_heading(task, not results))
                 results.append(_answer(replace(task, settings=settings), console))
                 if results[-1].code is Exit.INTERRUPTED:
                     break
         else:
             for task, (result, text) in zip(tasks, _in_parallel(tasks, jobs, settings.cluster), strict=False):
-                if results:
-                    console.lines([""])
-                console.lines([f"== {task.title}", text.rstrip("\n")])
+                console.lines([*_heading(task, not results), *text.rstrip("\n").splitlines()])
                 results.append(result)
     results += (_failure(task, Exit.INTERRUPTED, "interrupted") for task in tasks[len(results) :])
-    console.lines(_summary(tasks, results))
+    with reporting():
+        console.lines(_summary(tasks, results))
     return results
+
+
+def _heading(task: _Task, first: bool) -> list[str]:
+    if task.settings.quiet:  # a model that holds prints nothing, and the others have a table with a title
+        return []
+    return [f"== {task.title}"] if first else ["", f"== {task.title}"]
 
 
 def _models(path: Path) -> Iterator[tuple[Path, Path | None]]:
@@ -106,11 +109,14 @@ def _summary(tasks: Sequence[_Task], results: Sequence[ModelResult]) -> Iterator
         Exit.INCOMPLETE: "open",
         Exit.INTERRUPTED: "interrupted",
     }
-    yield from ("", f"{sum(r.code is Exit.PROVED for r in results)} of {len(results)} models hold")
+    quiet = tasks[0].settings.quiet
+    yield from () if quiet else ("",)
+    yield f"{sum(r.code is Exit.PROVED for r in results)} of {len(results)} models hold"
     for task, result in zip(tasks, results, strict=True):
         word = words.get(result.code, "error")
         names = ", ".join(row.name for row in result.table.rows if row.effect == word)
-        yield f"  {word:12}{task.title}" + (f": {names}" if names and word != "holds" else "")
+        if not (quiet and word == "holds"):
+            yield f"  {word:12}{task.title}" + (f": {names}" if names and word != "holds" else "")
 
 
 def _failure(task: _Task, code: Exit, message: str) -> ModelResult:
@@ -121,7 +127,7 @@ def _failure(task: _Task, code: Exit, message: str) -> ModelResult:
 def _answer(task: _Task, console: Console) -> ModelResult:
     """The result of one model.  A defect that it meets does not keep the others from their answers."""
     try:
-        return answer_model(task.file, task.flags, task.settings, console)
+        return answer_model(task.file, task.flags, task.settings, console, alone=False)
     except KeyboardInterrupt:
         return _failure(task, Exit.INTERRUPTED, "interrupted")
     except UsageProblem as problem:
@@ -222,6 +228,7 @@ def serve() -> None:
         for context in (
             redirect_stdout(text),
             redirect_stderr(text),
+            one_command(),
             stopped_by_limits(),
             rarely_collected(),
         ):
@@ -229,6 +236,7 @@ def serve() -> None:
         if task.files is not None:
             task = _unpack_task(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))
         stack.enter_context(chdir(task.folder))
+        listen()
         running.set()
         threading.Thread(target=watch, daemon=True).start()
         result = _answer(task, Console(quiet=task.settings.quiet))

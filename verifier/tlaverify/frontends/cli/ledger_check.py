@@ -8,28 +8,39 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, refuse_keywords
+from tlaverify.frontends.cli.signals import final_exit
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.compare import Comparison
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+_MAX_NAMED: Final = 5
+_MAX_FAILURE_LINES: Final = 7
+"""With the notes and the summary, a harmless edit then gives at most 15 lines."""
+_MAX_HEADLINES: Final = 2
+_MAX_NOTES: Final = 4
 
 
 def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
-    """Prove everything afresh and compare it with the ledgers.
+    """Check everything again, and compare it with the ledgers.
 
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
     The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
     """
-    return print_comparison(selectors, flags, all_changes=False)
+    return print_comparison(selectors, flags, all_changes=False, brief=not flags.verbose)
 
 
-def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: bool) -> int:
+def print_comparison(
+    selectors: Sequence[str], flags: LedgerFlags, all_changes: bool, brief: bool = False
+) -> int:
     """Print how the modules differ from their ledgers; returns the exit code.
 
     all_changes  whether to print also the changes that are no regressions.
+    brief        whether to shorten the report of an edit that has violated nothing.
     """
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.console import MAX_REMARKS, make_console
     from tlaverify.frontends.cli.last_run import keep_record, transcript_of
     from tlaverify.frontends.cli.ledger_console import BriefGateObserver, gate_of
     from tlaverify.kernel.words import plural
@@ -39,8 +50,11 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
-    work = run_gate(selectors, gate_of(settings), BriefGateObserver(console))
+    console.limit_remarks(MAX_REMARKS if brief else None)
+    observer = BriefGateObserver(console, postpone=not console.machine)
+    work = run_gate(selectors, gate_of(settings), observer)
     comparison = compare_with_ledgers(work, settings.strict)
+    comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
     transcript = transcript_of(work.run, work.project, settings, comparison.exit)
     keep_record(replace(transcript, diagnostics=(*transcript.diagnostics, *failures)), settings, console)
@@ -53,31 +67,67 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
         from tlaverify.report.github import workflow_commands
 
         console.document(workflow_commands(failures))
-    console.lines(console.rendered(failures))
+    length = sum(text.count("\n") + 1 for text in console.rendered([*observer.unknown_names, *failures]))
+    shortened = brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison)
+    if shortened:
+        console.lines(_brief_lines(observer.unknown_names, failures))
+    else:
+        console.diagnostics(observer.unknown_names)
+        console.lines(console.rendered(failures))
     harmless = [c.message for c in comparison.changes if not c.fails]
     if all_changes:
         console.lines(harmless)
-    elif harmless and not settings.quiet:
+    elif harmless and not (settings.quiet or shortened):
         console.text(
             f"{plural(len(harmless), 'other change')}, none of them a regression: verify ledger diff"
         )
     if work.run.results:
         console.text(summary_line(transcript.summary, transcript.modules))
-        console.lines(tested_lines(transcript))
-    console.lines(_verdict_lines(comparison))
+        console.lines(() if settings.quiet or shortened else tested_lines(transcript))
+    console.conclude([*_verdict_lines(comparison)], "--verbose")
     return comparison.exit
+
+
+def _is_harmless(comparison: Comparison) -> bool:
+    """Whether ``verify repair`` and ``verify ledger update`` may be all that is needed."""
+    from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
+
+    if comparison.outcome is GateOutcome.NEEDS_REPAIR:
+        return all(NEEDS_REPAIR in " ".join([d.message, *d.hints]) for d in comparison.failures)
+    return comparison.outcome is GateOutcome.RESTATED
+
+
+def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnostic]) -> Iterator[str]:
+    """One line for each of the first failures, and the beginning of the first one's explanation."""
+    from tlaverify.check.session.files import shown_path
+
+    def headline(problem: Diagnostic) -> str:
+        places = (f"{shown_path(a.place.path)}:{a.place.line}: " for a in problem.annotations)
+        return next(places, "") + problem.message
+
+    yield from map(headline, unknown_names[:1])
+    for number, failure in enumerate(failures[:_MAX_HEADLINES]):
+        yield headline(failure)
+        notes = () if number else failure.notes[:_MAX_NOTES]
+        yield from (f"  {line}" for note in notes for line in note.splitlines()[:1])
+    yield from (f"hint: {hint}" for failure in failures[:1] for hint in failure.hints[:1])
+    more = len(failures) - _MAX_HEADLINES
+    yield (f"and {more} more; " if more > 0 else "") + "--verbose shows the details"
 
 
 def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     """The state of the models, and the result of the comparison."""
     from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.compare import ACCEPT
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
     from tlaverify.check.session.exits import Exit
     from tlaverify.kernel.words import plural
 
     work, found, outcome = comparison.work, comparison.changes, comparison.outcome
     if outcome is GateOutcome.INTERRUPTED:
-        yield "interrupted: nothing is said about what was not finished"
+        yield from work.models.summary()
+        yield "interrupted: the results were not compared with the ledgers"
         return
     if comparison.exit is Exit.INTERNAL:
         yield "an internal error occurred: do not rely on these results"
@@ -98,9 +148,6 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     elif outcome is GateOutcome.UNFINISHED:
         yield "an unfinished test does not count as passed"
     elif outcome is GateOutcome.RESTATED:
-        yield f"{'a meaning has changed' if unproved else RESTATED}: verify ledger update accepts that"
+        yield f"{'the specification changed' if unproved else RESTATED}; {ACCEPT}"
     elif not found:
         yield f"nothing differs from {against}"
-
-
-_MAX_NAMED: Final = 5

@@ -24,7 +24,9 @@ _FILE_LINES: Final = {
 
 
 def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
-    """Prove the modules, check the TLC models, and write their ledgers; remove those of deleted files.
+    """Check the proofs and TLC models, and write their ledgers.
+
+    The ledgers of deleted files are removed.
 
     If the run is worse than a ledger, nothing is written and the exit code is 13, unless
     --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
@@ -43,6 +45,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console.limit_remarks()
     observer = FullGateObserver(settings, console)
     work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
     transcript = transcript_of(work.run, work.project, settings, run_exit(work))
@@ -56,7 +59,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
             reply(update_document(work, transcript, files, refusals))
 
     update_reply()  # the document has the results of the run even if an error follows
-    console.lines(_summary_lines(work, transcript))
+    console.conclude([*_summary_lines(work, transcript, settings.quiet)])
     plan = plan_update(work, flags.accept_regressions)
     console.lines(console.rendered([*plan.violations, *plan.unfinished, *plan.losses]))
     if plan.refusal is Refusal.UNRELIABLE:
@@ -67,29 +70,31 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
         console.lines(_refusal_lines(plan))
         return plan.exit
     if settings.hints and work.run.results and not settings.quiet:
-        console.text("finding out what each proof needs, so that it is found faster next time")
+        console.text("recording proof hints")
     try:
         hints = find_hints(work, options_of(replace(settings, confirm=False))) if settings.hints else None
     except KeyboardInterrupt:
         console.text("interrupted: no ledger was written")
         return Exit.INTERRUPTED
     try:
-        for file in write_ledgers(plan, hints):
-            files.append(file)
-            console.text(_FILE_LINES[file.action].format(path=shown_path(str(file.path)), note=file.note))
+        files.extend(write_ledgers(plan, hints))
     finally:
+        lines = [_FILE_LINES[f.action].format(path=shown_path(str(f.path)), note=f.note) for f in files]
+        brief = settings.quiet and len(lines) > 1 and plan.exit is Exit.PROVED
+        console.lines([f"updated {shown_path(str(work.folder))}"] if brief else lines)
         update_reply()
     return plan.exit
 
 
-def _summary_lines(work: GateRun, transcript: Transcript) -> Iterator[str]:
+def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterator[str]:
     from tlaverify.api.suggest_infer import without_theorems
     from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.tree import summary_line
 
     proofs = [summary_line(work.run.summary(), work.run.modules)] if work.run.results else []
-    yield from [*proofs, *tested_lines(transcript), *work.models.summary()] or ["nothing was checked"]
-    if not work.project.unreadable:
+    tested = () if quiet else tested_lines(transcript)
+    yield from [*proofs, *tested, *work.models.summary()] or ["nothing was checked"]
+    if not (work.project.unreadable or (quiet and work.models.recorded)):
         yield from (f"hint: {command}" for command in without_theorems(work.project.modules))
 
 
@@ -99,7 +104,7 @@ def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
     if plan.violations:
         reason, remedy = "a property is false", "fix the specification"
     else:
-        reason, remedy = plural(plan.regressions, "regression"), "mend the proofs"
+        reason, remedy = plural(plan.regressions, "regression"), "repair the proofs"
     yield f"no ledger was written: {reason}"
     yield f"hint: {remedy}; only --accept-regressions records a ledger that promises less"
 

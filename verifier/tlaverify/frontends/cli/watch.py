@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.signals import forget_stop, stop_requested
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.config import Settings
@@ -31,21 +32,25 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
         raise UsageProblem("there is no module to watch", "name a module or a folder")
     console = make_console(settings.output_format not in ("text", "github"))
     due = max(saved, key=lambda path: saved[path])
-    code = int(Exit.NOTHING)
+    code, checking = int(Exit.NOTHING), True
     try:
         while True:
+            checking = True
             console.text(f"{due}:")
-            code = prove([str(due)], flags, settings)
-            if code == Exit.INTERRUPTED:
+            code = prove([str(due)], flags, settings, only="proofs", with_remarks=True)
+            if code == Exit.INTERRUPTED or stop_requested():
                 return code
             print_reply(code)
-            console.text("waiting for a module to be saved (Ctrl-C ends this)")
+            checking = False
+            console.text("waiting for a module to be saved (press Ctrl-C to stop)")
             while (now := _read_modification_times(selectors, settings)) == saved:
                 time.sleep(_POLL_SECONDS)
             changed = [path for path in now if now[path] != saved.get(path)]
             due = max(changed, key=lambda path: now[path]) if changed else due
             saved = now
     except KeyboardInterrupt:
+        if not checking:
+            forget_stop()
         return code
 
 
@@ -64,6 +69,4 @@ def _read_modification_times(selectors: Sequence[str], settings: Settings) -> di
     return out
 
 
-command = with_flags(
-    ProofFlags, verify_watch, "PATH", "Modules and folders; without any, the configured paths."
-)
+command = with_flags(ProofFlags, verify_watch, "PATH", "Modules and folders (default: the configured paths).")

@@ -33,7 +33,7 @@ class Retry:
         return f"{original} {self.options}"
 
 
-_NAME_PREDICATE: Final = Retry(
+NAME_PREDICATE: Final = Retry(
     "name a predicate that holds in all reachable states and not in this one", "--hint 'PREDICATE'"
 )
 _BUDGET_FACTOR: Final = 4
@@ -84,14 +84,12 @@ def _retries_of_outcome(problem: Problem, outcome: Inference) -> list[Retry]:
 
 
 def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
-    if outcome.open is None:
-        return []
     if not outcome.spent:
-        return [] if outcome.interrupted else [_NAME_PREDICATE]
-    longer = Retry("let it search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
-    if outcome.interrupted:
+        return [] if outcome.interrupted or outcome.open is None else [NAME_PREDICATE]
+    longer = Retry("search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
+    if outcome.interrupted or outcome.open is None:
         return [longer]
-    return [longer, replace(_NAME_PREDICATE, advice=f"or {_NAME_PREDICATE.advice}")]
+    return [longer, replace(NAME_PREDICATE, advice=f"or {NAME_PREDICATE.advice}")]
 
 
 def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
@@ -104,7 +102,7 @@ def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
     refutations = [c for c in counterexamples if isinstance(c, Refutation)]
     if any(refutation.reading.stepwise for refutation in refutations):
         alternative = "or, if there are no such constants, say so with --assume 'FORMULA'"
-        return [replace(_NAME_PREDICATE, alternative=alternative)]
+        return [replace(NAME_PREDICATE, alternative=alternative)]
     if refutations:  # no step of the system is involved, so no lemma can help
         return [Retry("if there are no such constants, say so", "--assume 'FORMULA'")]
     if any(a.cause is Cause.BUDGET for v in verdicts if isinstance(v, Unknown) for a in v.attempts):
@@ -114,7 +112,10 @@ def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
 
 def _assume(formulas: Sequence[Term]) -> Retry:
     texts = [show(formula) for formula in formulas]
-    return Retry(f"no assumption says that {' and '.join(texts)}; if it is meant", _assume_options(texts))
+    return Retry(
+        f"no assumption says that {' and '.join(texts)}; if that is intended, assume it",
+        _assume_options(texts),
+    )
 
 
 def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
@@ -122,7 +123,7 @@ def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
     if temporal is None or temporal.fairness or not temporal.finite:  # missing fairness is the deeper cause
         return []
     options = _assume_options(f"IsFiniteSet({show(s, ONE_LINE)})" for s in temporal.finite)
-    return [Retry(f"the proof of {name} {temporal.missing}; if that is meant", options)]
+    return [Retry(f"the proof of {name} {temporal.missing}; if that is intended, assume it", options)]
 
 
 def _assume_options(formulas: Iterable[str]) -> str:
