@@ -17,7 +17,7 @@ from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Step, charge
-from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction
+from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.mining.literals import (
     Column,
@@ -124,11 +124,14 @@ class _Table:
         masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
         comparisons = [c for c, reads in self._reads.items() if reads <= variables]
         given = self._evaluate(comparisons, [row for group in groups for row in group], {})
+        bare = {ref(bound.symbol) for bound in self.scope}
         everything, literals = (1 << self._size) - 1, []
         for comparison, (is_true, is_false) in zip(comparisons, given, strict=True):
             true, false = self._bits[comparison]
             partial, reads = true | false != everything, self._reads[comparison]
-            literals.append(_Literal(comparison, True, everything & ~false, is_true, partial, reads))
+            # ``x = y => P(x, y)`` is a clumsy way to say ``P(x, x)``.
+            if comparison.relation != "=" or not {comparison.left, comparison.right} <= bare:
+                literals.append(_Literal(comparison, True, everything & ~false, is_true, partial, reads))
             literals.append(_Literal(comparison, False, everything & ~true, is_false, partial, reads))
         return _Search(self, literals, masks)
 

@@ -70,10 +70,10 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
             ),
         ),
         "MajoritiesMeet": (
-            f"\\A {u}, {s}, {t} : IsFiniteSet({u}) /\\ {s} \\subseteq {u} /\\ {t} \\subseteq {u}\n"
-            f"  /\\ Cardinality({s}) + Cardinality({t}) > Cardinality({u})\n"
-            rf"  => \E {x} \in {s} : {x} \in {t}",
-            ByProof(("FS_MajoritiesIntersect",)),
+            f"\\A {u} : IsFiniteSet({u}) => \\A {s}, {t} \\in SUBSET {u} :\n"
+            f"  /\\ Cardinality({s}) \\in Nat /\\ Cardinality({u}) \\in Nat\n"
+            rf"  /\ Cardinality({s}) + Cardinality({t}) > Cardinality({u}) => \E {x} \in {s} : {x} \in {t}",
+            ByProof(("FS_MajoritiesIntersect", "FS_Subset", "FS_CardinalityType")),
         ),
         "TwoElements": (
             rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",

@@ -16,6 +16,7 @@ from tlaverify.search.infer.mining.selection import Mine, Selection
 from tlaverify.search.infer.mining.walks import evidence, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.certify.helpers import written_size
 from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import StepKey
 from tlaverify.search.invariance.certify.shapes import Shapes
@@ -23,20 +24,26 @@ from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_a
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.state import InferenceRun
 
+_SMALL_NODES: Final = 400
+"""A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
 _MAX_PROOFS: Final = 10
 """How often the prover may reject an invariant before the stage gives up."""
 
 
 def with_mined_lemmas_first(run: InferenceRun) -> Synthesised | None:
-    """Mine before the learner starts, unless the user's own types are a good basis for its circuits.
+    """Mine before the learner starts, if its circuits would be impossible, huge, or based on doubtful types.
 
-    Without a TLC model, the walks are poor evidence, and the learner's complete search in small instances is
-    better.
+    Otherwise the learner is better, because it misses no counterexample in a small instance.  So it is
+    without a TLC model, because the walks are then poor evidence.
     """
-    problem, typing = run.problem, run.problem.typing
+    problem, typing, system = run.problem, run.problem.typing, run.problem.system
+    if problem.model is None:
+        return None
     is_open = typing.formula in run.shared.open_types and not run.shared.proved.find(typing.formula)
-    has_good_types = typing.name and not is_open and not run.plan().large_helpers
-    return None if problem.model is None or has_good_types else with_mined_lemmas(run)
+    is_large = written_size(system.next, system.own, ()) > _SMALL_NODES
+    if typing.missing or run.plan().large_helpers or (is_large and (is_open or not typing.name)):
+        return with_mined_lemmas(run)
+    return None
 
 
 def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:

@@ -129,6 +129,11 @@ class InferenceRun:
     given_types: Typing | None = None
     unsearched: tuple[Problem, Sequence[Term]] | None = None
 
+    @property
+    def awaits_mining(self) -> bool:
+        """Whether a later stage will mine lemmas from the states of a TLC model."""
+        return self.problem.model is not None and self.mined_with is None and not self.problem.steps
+
     def few(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""
         return self.shared.space(self.problem, STRATEGIES["own-predicates"])

@@ -199,7 +199,8 @@ def search_and_prove(
         if lost_type():
             return True
         checked = _first_pass(_plan(run, synthesis, graph), run.checker)
-        if checked.unproved:  # the tests in other instances take longer than the other passes
+        # If instances have many states, the tests in further ones take longer than the prover's other passes.
+        if checked.unproved and not all(sample.complete for sample in samples):
             again = replace(run.checker, effort=_OTHER_PASSES_EFFORT, brief=True).check(checked.plan)
             if again.interrupted:
                 raise KeyboardInterrupt
@@ -304,12 +305,7 @@ def _prove(
             first = first if again.unproved else again
     if first is not None and not first.unproved:
         checked = checker.check(first.plan)
-    elif (
-        synthesis.strategy.reported
-        and plan.problem.model
-        and run.mined_with is None
-        and not plan.problem.steps
-    ):
+    elif run.awaits_mining and (synthesis.strategy.reported or not graph.lemmas):
         return None  # a failure with the full budget takes longer than mining; a later turn comes back here
     else:  # the steps that the first pass proved stay as they are
         pause(Cost.FULL_PROOF)
