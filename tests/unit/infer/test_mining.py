@@ -138,3 +138,17 @@ def test_the_proof_does_not_depend_on_the_number_of_jobs(tmp_path: Path) -> None
     one, two = (answer(tmp_path, text, constants, jobs=jobs).attempt for jobs in (1, 2))
     assert one is not None and two is not None and one.proof is not None
     assert one.proof == two.proof
+
+
+def test_a_table_is_not_assumed_to_be_injective(tmp_path: Path) -> None:
+    """That assumption would hide that the invariant is false with three keys."""
+    text = r"""
+EXTENDS Naturals, FiniteSets
+CONSTANT Key
+VARIABLES used, owners
+Owner(k) == CASE k = "a" -> 1 [] k = "b" -> 2 [] OTHER -> 2
+Init == used = {} /\ owners = {}
+Spec == Init /\ [][\E k \in Key : used' = used \cup {k} /\ owners' = owners \cup {Owner(k)}]_<<used, owners>>
+Inv == \A j, k \in used : Owner(j) = Owner(k) => j = k
+"""
+    assert answer(tmp_path, text, 'Key = {"a", "b"}', budget=0.1).status is Status.VIOLATED

@@ -47,6 +47,8 @@ def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Pa
             found[text] = [Path(path) for path in paths or [text]]
         elif isinstance(parse_selector(text), PathSelector) and not (has_ids and Path(text).is_file()):
             found[text] = [*configurations(paths, folders, skipped).values()] if paths else []
+        elif Path(f"{text}.tla").is_file():  # a forgotten suffix must not skip the module's model
+            found[text] = [*configurations([f"{text}.tla"], folders, skipped).values()]
         else:
             found[text] = []
     return found

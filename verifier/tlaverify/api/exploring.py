@@ -92,6 +92,6 @@ def explore_models(
             result = ExploredModel(file, problems=tuple(error.diagnostics))
         except KeyboardInterrupt:
             interrupted = True
-            if model is not None:
+            if model is not None and model.is_opened:
                 result = ExploredModel(file, model, tuple(model.outcomes_so_far()), interrupted=True)
         yield result

@@ -9,7 +9,8 @@ The scheduler (``search/engine/turns.py``) sets an alarm on the meter.  Without 
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from enum import IntEnum, unique
 from math import inf
 from typing import Final
@@ -71,3 +72,13 @@ def checkpoint() -> None:
     """Declare that all shared objects are consistent, so that any other work may run now."""
     if METER.spent >= METER.alarm:
         METER.on_alarm(True)
+
+
+@contextmanager
+def uninterrupted() -> Iterator[None]:
+    """Inside the ``with``, no other work runs.  This is for short work on an object that another job owns."""
+    alarm, METER.alarm = METER.alarm, inf
+    try:
+        yield
+    finally:
+        METER.alarm = alarm

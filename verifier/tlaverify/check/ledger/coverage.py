@@ -124,6 +124,11 @@ class ConfiguredModel:
         # Without any check, nothing would say whether the exploration has finished.
         self.checks: Final = (checks or (EVALUATION,)) if self.system.variables else (*checks, ASSUMPTIONS)
 
+    @property
+    def is_opened(self) -> bool:
+        """Whether the exploration has begun.  Beginning it evaluates the ASSUMEs, which may take long."""
+        return "_exploration" in vars(self)
+
     @cached_property
     def _exploration(self) -> Exploration:
         return Exploration(self.model, self.system, self.checks)

@@ -516,7 +516,9 @@ class ModelChecker:
 
         The walks are the same in each run.  They check everything except liveness.
         """
-        if self._steps_by_level:  # a walk may reach one state at several levels, with other steps from each
+        if (
+            self._by_level or self._steps_by_level
+        ):  # a walk may reach a state later than the shortest path does
             return
         chance, starts, end = Random(self._walked), list(self._queue), self._walked + steps
         try:

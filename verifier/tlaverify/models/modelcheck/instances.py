@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
+from tlaverify.kernel.meter import uninterrupted
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.language.semantics.printing import show
@@ -45,8 +46,7 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
     """Evaluate assumptions as TLC does, after the replacements of the configuration."""
     undecided: list[str] = []
     about_run: list[str] = []
-    instance.allow(_MAX_ITERATIONS)
-    try:
+    with instance.allowing(_MAX_ITERATIONS), uninterrupted():
         for assumption in assumptions:
             statement = assumption.statement
             if not isinstance(statement, Term):
@@ -69,8 +69,6 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                 return AssumptionValues(f"{name} is false{about}", assumption.place)
             declared = any(s.kind is Kind.CONSTANT for s in used)
             (about_run if asks_tlc and not declared else undecided).append(f"{name} holds{about}")
-    finally:
-        instance.allow(None)
     return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run))
 
 

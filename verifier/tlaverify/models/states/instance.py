@@ -294,6 +294,19 @@ class Instance:
         self._writer.names["step"] = steps(count)
         self._meaning.answers = answers
 
+    @contextmanager
+    def allowing(self, count: int) -> Iterator[None]:
+        """Like ``allow``, inside a ``with``.
+
+        An exploration that is paused keeps the rest of its own limit.
+        """
+        before = self._writer.names["step"], self._meaning.answers
+        self.allow(count)
+        try:
+            yield
+        finally:
+            self._writer.names["step"], self._meaning.answers = before
+
     def _generator(self, formula: Term, place: Place, initial: bool) -> Any:
         name = self._compiling(lambda: write_generator(self._writer, formula, initial, place))
         self._sizes[self._writer.names[name]] = self._size(formula)

@@ -13,6 +13,7 @@ from tlaverify.models.evaluate.values import NoValue, Undecided
 UNBOUNDED: Final = "TLC cannot evaluate a quantifier or CHOOSE without a set"
 INFINITE: Final = "TLC cannot enumerate an infinite set"
 REORDERED: Final = "TLC cannot read a variable before a conjunct of the form x' = e gives it a value"
+LEVEL_DOMAIN: Final = 'TLC may evaluate TLCGet("level") only once in a set that reads no variable'
 MIXED: Final = "TLC cannot build a set of values of different kinds, such as numbers and strings"
 OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
 NESTED_ACTION: Final = "TLC cannot check a liveness property with an action outside []<> and <>[]"

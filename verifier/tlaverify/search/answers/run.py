@@ -354,7 +354,8 @@ class _Session:
         """Search for a proof; after a lasso, only for the missing fairness."""
 
         def true_in_model() -> bool:
-            pause(Cost.FALLBACK)  # a violation in the user's own model would be the better answer
+            with suppress(BudgetSpent):  # the violation with other constants must not get lost
+                pause(Cost.FALLBACK)  # one in the user's own model would be the better answer
             return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
         finding, budget = self._finding(check), self._options.budget
@@ -377,13 +378,13 @@ class _Session:
         """Keep the result of a search.  Returns whether it settles the check."""
         if attempt.violation is not None and self._is_about_other_behaviours(check):
             attempt = ProofAttempt(interrupted=attempt.interrupted)
-        if check.formula is not None or attempt.proved:
-            self._attempts[check] = attempt
         if attempt.proved:
             assumed = [formula for _, formula in attempt.assumptions]
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )
+        if check.formula is not None or attempt.proved:
+            self._attempts[check] = attempt
         # More states may still explain a failure, and SYMMETRY or VIEW may hide a violation in the model.
         if attempt.proved or (attempt.violation is not None and not self._finding(check).coverage.reductions):
             self._announce(check)

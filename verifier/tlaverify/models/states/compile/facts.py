@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import compress
 from typing import Final, TypeGuard
@@ -182,35 +182,52 @@ class TermProperties:
 
     def by_level(self, term: Term) -> bool:
         """Whether the term reads ``TLCGet("level")``, the number of states on a path to the current one."""
-        found = self._by_level.get(term)
-        if found is None:
-            self._by_level[term] = False  # provisional result for recursive occurrences
-            definition = self.definition(term)
-            asks = isinstance(term, Apply) and term.args == (Str("level"),)
-            asks = asks and self.standard_name(term) == ("TLC", "TLCGet")
-            parts = (*children(term), *([definition.body] if definition else []))
-            found = self._by_level[term] = asks or any(map(self.by_level, parts))
-        return found
+
+        def asks(part: Term) -> bool:
+            is_level = isinstance(part, Apply) and part.args == (Str("level"),)
+            return is_level and self.standard_name(part) == ("TLC", "TLCGet")
+
+        return self._reaches(term, asks, lambda _: True, self._by_level)
 
     def random(self, term: Term) -> bool:
         """Whether TLC draws a random value each time that it evaluates the term.
 
         It evaluates a constant definition without parameters only once.
         """
-        found = self._random.get(term)
-        if found is None:
-            self._random[term] = False  # provisional result for recursive occurrences
-            found = self._random[term] = self.in_order and self._find_random(term)
-        return found
 
-    def _find_random(self, term: Term) -> bool:
-        if self.standard_name(term) in RANDOM:
-            return True
-        definition = self.definition(term)
-        again = definition is not None and (definition.params or self.body_reads(definition) != NOTHING)
-        return any(map(self.random, children(term))) or bool(
-            definition and again and self.random(definition.body)
-        )
+        def is_evaluated_again(definition: Definition) -> bool:
+            return bool(definition.params) or self.body_reads(definition) != NOTHING
+
+        def draws(part: Term) -> bool:
+            return self.standard_name(part) in RANDOM
+
+        return self.in_order and self._reaches(term, draws, is_evaluated_again, self._random)
+
+    def _reaches(
+        self,
+        term: Term,
+        is_wanted: Callable[[Term], bool],
+        enters: Callable[[Definition], bool],
+        known: dict[Term, bool],
+    ) -> bool:
+        """Whether the term has a wanted part, also inside the definitions that ``enters`` accepts.
+
+        With mutual recursion, a part's answer is final only if the whole search has found nothing.
+        """
+        if term not in known:
+            seen, todo = {term}, [term]
+            while todo:
+                part = todo.pop()
+                if known.get(part) or is_wanted(part):
+                    known[term] = True
+                    return True
+                definition = self.definition(part)
+                body = [definition.body] if definition is not None and enters(definition) else []
+                new = {p for p in (*children(part), *body) if known.get(p, True)} - seen
+                seen |= new
+                todo += new
+            known.update(dict.fromkeys(seen, False))
+        return known[term]
 
     def formula(self, term: Term) -> bool:
         """Whether the term's value is always TRUE or FALSE."""

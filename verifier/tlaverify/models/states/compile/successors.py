@@ -22,7 +22,7 @@ from tlaverify.models.states.compile.branches import has_branches, in_all_branch
 from tlaverify.models.states.compile.facts import is_constructor
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
-from tlaverify.models.states.problems import REORDERED, NotExplored
+from tlaverify.models.states.problems import LEVEL_DOMAIN, REORDERED, NotExplored
 from tlaverify.models.systems.unfold import components, unfold_head
 
 if TYPE_CHECKING:
@@ -370,6 +370,9 @@ class _Writer:
         if any(b.domain is not None and self._missing(b.domain, state) for b in term.bounds):
             return False
         if term.binder is Binder.EXISTS:
+            for domain in (bound.domain for bound in term.bounds if bound.domain is not None):
+                if self.w.facts.by_level(domain) and not self.w.facts.reads(domain).now:
+                    self.w.departures[LEVEL_DOMAIN] = None
             through, here, body = binders.loops(self.w, term, self._here(item, state), True)
             for loop in _without_repetitions(term, through):
                 self.line(depth, f"{loop}:", term)

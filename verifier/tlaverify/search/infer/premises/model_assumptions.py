@@ -209,10 +209,9 @@ def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
 def _tables(
     system: SystemWithExamples, used: Iterable[Symbol], examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
-    r"""For ``Owner(k) == CASE k = "k1" -> ...``: a set that has its values, and that it is injective.
+    r"""``\A x \in Keys : Owner(x) \in Node``, for a table ``Owner(k) == CASE k = "k1" -> ...``.
 
-    Such a table is written for the model's constants.  Its OTHER arm would give all further keys the same
-    value.
+    It is not assumed to be injective, because that would bound the number of keys.
     """
     sets = {ref(c): v for c, v in examples.items() if isinstance(v, frozenset) and v}
     for symbol in used:
@@ -224,10 +223,9 @@ def _tables(
         tests = table.body.args[:-1:2]
         written = {term.value for test in tests for term in subterms(test) if isinstance(term, Str)}
         for keys in (s for s, elements in sets.items() if elements <= written):
-            x, y = (Bound(fresh(unused_name(name, system.module.scope.names)), keys) for name in "xy")
-            one, other = (Apply(symbol, (ref(bound.symbol),)) for bound in (x, y))
-            same = builtin("=>", builtin("=", one, other), builtin("=", ref(x.symbol), ref(y.symbol)))
-            facts = [*(forall([x], builtin("\\in", one, values)) for values in sets), forall([x, y], same)]
+            key = Bound(fresh(unused_name("x", system.module.scope.names)), keys)
+            value = Apply(symbol, (ref(key.symbol),))
+            facts = (forall([key], builtin("\\in", value, values)) for values in sets)
             yield from (fact for fact in facts if holds_in_model(system, fact))
 
 

@@ -69,9 +69,10 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
                 rf"NEW {t}, NEW {x}, {', '.join(more)} PROVE {t} = {s} \cup {{{x}}}", itself, "FS_AddElement"
             ),
         ),
-        "MajoritiesMeet": (
+        "SizesOfSubsets": (
             f"\\A {u} : IsFiniteSet({u}) => \\A {s}, {t} \\in SUBSET {u} :\n"
             f"  /\\ Cardinality({s}) \\in Nat /\\ Cardinality({u}) \\in Nat\n"
+            f"  /\\ {s} \\subseteq {t} => Cardinality({s}) <= Cardinality({t})\n"
             rf"  /\ Cardinality({s}) + Cardinality({t}) > Cardinality({u}) => \E {x} \in {s} : {x} \in {t}",
             ByProof(("FS_MajoritiesIntersect", "FS_Subset", "FS_CardinalityType")),
         ),

@@ -30,7 +30,7 @@ def _counts(term: Term, system: TransitionSystem) -> bool:
 
 
 TRIGGERS: Final[tuple[tuple[Callable[[Term, TransitionSystem], bool], tuple[str, ...]], ...]] = (
-    (_compares_sizes, ("MajoritiesMeet",)),
+    (_compares_sizes, ("SizesOfSubsets",)),
     (_says_finite, ("FS_EmptySet", "FS_AddElement", "FS_RemoveElement", "FS_Subset")),
     (_says_finite, ("FS_EmptySet", "FS_Singleton", "FS_Union", "FS_Difference")),
     (_counts, FIRST_FACTS),

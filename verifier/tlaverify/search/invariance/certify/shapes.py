@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.search.infer.mining.paths import Path
 from tlaverify.search.infer.mining.selection import TRIES, Mine
@@ -81,6 +82,7 @@ class Shapes:
         candidates = [candidate for path in paths for candidate in _candidates(path)]
         mine.splicer.splice([], read, 2 * TRIES)
         while candidates:
+            checkpoint()
             if false := self._refuted(candidates):
                 candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
                 copies = self._copies_of(false, candidates)

@@ -69,18 +69,16 @@ def _shapes(run: InferenceRun) -> Shapes | None:
     """The shapes of the variables from which the goal's are computed; None if no instance can be explored."""
     problem, shared = run.problem, run.shared
     read = dependencies_of(problem.system).closure(variables_in(problem.searched, problem.system.definitions))
-    with without_checkpoints():
-        if known := next((shapes for shapes in shared.shapes if read <= shapes.read), None):
-            return known
-        if shared.shapes:
-            mine, prover, unproved = shared.shapes[0].mine, shared.shapes[0].prover, shared.shapes[0].unproved
-        elif walks := evidence(problem):
-            mine = Mine(walks, problem.related or (problem.searched,), written_predicates(problem))
-            prover, unproved = PlainProver(run.checker), set()
-        else:
+    if known := next((shapes for shapes in shared.shapes if read <= shapes.read), None):
+        return known
+    if shared.mine is None:
+        if not (walks := evidence(problem)):
             return None
-        shared.shapes.append(Shapes(mine, problem, read, prover, unproved))
-    return shared.shapes[-1]
+        shared.mine = Mine(walks, problem.related or (problem.searched,), written_predicates(problem))
+    shared.prover = shared.prover or PlainProver(run.checker)
+    shapes = Shapes(shared.mine, problem, read, shared.prover, shared.unproved)
+    shared.shapes.append(shapes)
+    return shapes
 
 
 class _Miner:

@@ -17,11 +17,13 @@ from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.mining.selection import Mine
 from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
 from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
@@ -37,6 +39,7 @@ class SharedState:
     failed      whether a proof without lemmas has failed.
     typing      a proved type invariant for all variables.
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
+    mine, prover, unproved  what all ``shapes`` share.
     larger      the walks with larger constants, once a goal has needed them.
     """
 
@@ -45,6 +48,9 @@ class SharedState:
     typing: Typing | None = None
     failed: bool = False
     shapes: list[Shapes] = field(default_factory=list)
+    mine: Mine | None = None
+    prover: PlainProver | None = None
+    unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
     _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)

@@ -1,0 +1,66 @@
+"""Models that read ``TLCGet("level")``, and other ways in which ``verify check`` could skip a violation."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+MUTUAL = r"""
+VARIABLES x, y
+RECURSIVE A(_), B(_)
+A(n) == IF n > 0 THEN B(n - 1) ELSE TLCGet("level")
+B(n) == A(n)
+Init == x = 0 /\ y = 0
+Next == x < 9 /\ x' = x + 1 /\ y' = y
+First == A(y) > 0
+Inv == B(y) < 4
+"""
+WIDE = r"""
+VARIABLES x, y, z
+Init == x = 0 /\ y = 0 /\ z = 0
+Next == \/ x' \in 0..45 /\ UNCHANGED <<y, z>>
+        \/ y' \in 0..45 /\ UNCHANGED <<x, z>>
+        \/ z' = RandomElement({0}) /\ UNCHANGED <<x, y>>
+First == TRUE
+Inv == TLCGet("level") < 10
+"""
+IN_DOMAIN = r"""
+VARIABLE x
+Init == x = 0
+Next == \E k \in {j \in 1..9 : j = TLCGet("level")} : x < 6 /\ x' = k
+First == TRUE
+Inv == x # 4
+"""
+
+
+def check(text: str, folder: Path, monkeypatch: pytest.MonkeyPatch, selector: str = "M.cfg") -> int:
+    monkeypatch.chdir(folder)
+    Path("M.tla").write_text(f"---- MODULE M ----\nEXTENDS Naturals, TLC{text}====\n", encoding="utf-8")
+    Path("M.cfg").write_text(
+        "INIT Init NEXT Next INVARIANTS First Inv CHECK_DEADLOCK FALSE", encoding="utf-8"
+    )
+    return run(["check", selector, "--jobs", "1"])
+
+
+def test_the_level_is_read_through_mutual_recursion(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert check(MUTUAL, tmp_path, monkeypatch) == 10
+
+
+def test_a_long_random_walk_does_not_raise_the_level(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert check(WIDE, tmp_path, monkeypatch) == 0
+
+
+def test_a_domain_that_tlc_evaluates_only_once_gets_a_warning(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert check(IN_DOMAIN, tmp_path, monkeypatch) == 10
+    assert "only once" in "".join(capsys.readouterr())
+
+
+def test_a_module_without_its_suffix_selects_its_model(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert check(MUTUAL + "THEOREM Easy == TRUE OBVIOUS\n", tmp_path, monkeypatch, "M") == 10
