@@ -48,7 +48,7 @@ from tlaverify.models.modelcheck.warnings import is_about_initial_states, outsid
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.opening import open_exploration
 from tlaverify.search.answers.subject import Question, Subject, read_subject
-from tlaverify.search.engine.turns import Cost, Job, Scheduler, at_most, pause
+from tlaverify.search.engine.turns import BudgetSpent, Cost, Job, Scheduler, at_most, pause
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.ask import InvariantSearch

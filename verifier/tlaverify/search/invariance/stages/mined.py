@@ -103,9 +103,11 @@ class _Miner:
                 found = self._check()
             if isinstance(found, Synthesised):
                 return found
+            with_larger_constants(
+                self._run
+            )  # the step may be false, because a lemma holds only for small ones
             if not self._react(*found):
                 return None
-            pause(Cost.WRITTEN)
         return None
 
     def _react(self, target: Term, step: StepKey) -> bool:
@@ -126,9 +128,6 @@ class _Miner:
         if not self._thoroughly:
             self._thoroughly = True
             return True
-        with_larger_constants(
-            self._run
-        )  # the step may be false, because a lemma holds only in small instances
         return selection.drop(target)
 
     def _add_lemmas(self, target: Term, step: StepKey) -> bool:
@@ -168,7 +167,7 @@ class _Miner:
 
 def with_larger_constants(run: InferenceRun) -> None:
     """Look for a violation with larger constants, which the user's model would miss.  Raises Violated."""
-    pause(Cost.SEARCH)
+    pause(Cost.WRITTEN)
     run.on_status("walking with larger constants")
     if run.shared.larger is None:
         run.shared.larger = list(larger_instances(run.problem))
