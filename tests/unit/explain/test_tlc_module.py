@@ -127,7 +127,7 @@ def test_the_module_declares_the_model_values(shop: dict[str, Obligation], tmp_p
     assert found is not None
     text = check(shop["Owned"], with_short_names(shop["Owned"], found), tmp_path)
     # a value of CHOOSE for which TLC would have to look everywhere is a model value of that name
-    assert "CONSTANTS p1, p2, other, None\n" in text
+    assert re.search(r"^CONSTANTS p1, (\w+, )*None$", text, re.MULTILINE)  # the solver chooses how many
     assert "CHOOSE" not in text
     assert "Proc == {p1" in text
     assert "THEOREM" not in text and "TLAPS" not in text

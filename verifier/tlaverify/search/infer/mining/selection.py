@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
-from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
@@ -68,7 +67,7 @@ class Selection:
     """The lemmas for one goal.
 
     known    formulas that are proved, and that each step may assume.
-    proved   further proved formulas; the search prefers them as lemmas.
+    proved   the lemmas of other goals' proofs, a list that may grow.  The search prefers them.
     types    for some variables, ever weaker types.  A conjunct needs one for each variable that it depends
              on.
     support  for the goal and each lemma, the lemmas that were added for its sake.
@@ -76,10 +75,15 @@ class Selection:
     """
 
     def __init__(
-        self, mine: Mine, goal: Term, known: Sequence[Term], types: Mapping[Symbol, Sequence[Term]]
+        self,
+        mine: Mine,
+        goal: Term,
+        known: Sequence[Term],
+        types: Mapping[Symbol, Sequence[Term]],
+        proved: Sequence[Term],
     ) -> None:
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
-        self.proved: Sequence[Term] = ()
+        self.proved: Final = proved
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
         self.banned: Final = {goal}
         self._witnesses: list[Spliced] = []
@@ -103,7 +107,8 @@ class Selection:
         needed = dependencies_of(system).closure(variables_in(target, system.definitions))
         for variable, types in self._types.items():
             if variable in needed:
-                yield from islice((type_ for type_ in types if type_ not in self.banned), 1)
+                allowed = [type_ for type_ in types if type_ not in self.banned]
+                yield from sorted(allowed, key=lambda type_: type_ not in self.proved)[:1]
 
     def unused_proved(self, target: Term) -> list[Term]:
         """The proved formulas that the invariant lacks, and that share a variable with the target."""

@@ -36,7 +36,7 @@ _REACH: Final = 5
 """A quantifier over Nat tries this many numbers."""
 _SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2, 3, 5)))
 """For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn."""
-_LARGER: Final = ((2, 7), (5, 3), (11, 2))
+_LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
 
 
@@ -174,7 +174,7 @@ def larger_instances(problem: Problem) -> Iterator[Walks]:
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2)[0].constants.values()
         has_families = any(isinstance(c, frozenset) and not _is_flat(c) for c in constants)
-        # A set of eleven elements has too many quorums.
+        # A set of twelve elements has too many quorums.
         for sets, numbers in _LARGER[:-1] if has_families else _LARGER:
             with suppress(*FAILURES):
                 walks = Walks(_resized(problem, cycle([sets]), cycle([numbers]), 0))

@@ -96,6 +96,13 @@ class Invariant:
         own = Conjunct("", formula) if self.types.earlier else self.types
         return replace(self, types=replace(own, name=name, formula=formula, defined=False))
 
+    def without_premise(self, name: str) -> Invariant:
+        """Let no new lemma assume the named conjunct."""
+        lemmas = (
+            c if c.earlier else replace(c, needs=tuple(n for n in c.needs if n != name)) for c in self.lemmas
+        )
+        return replace(self, lemmas=tuple(lemmas))
+
     def with_all_premises(self, names: Iterable[str]) -> Invariant:
         """Let the consecution steps of the named conjuncts assume the whole invariant."""
         every = tuple(c.name for c in self.conjuncts)
@@ -216,11 +223,13 @@ class ProvedConjuncts:
 
     by_name  the conjuncts, each with its ``EarlierProof``.
     lemmas   the same in the form in which a search can assume them.
+    statements  the formulas of ``lemmas``.
     """
 
     def __init__(self) -> None:
         self.by_name: Final[dict[str, Conjunct]] = {}
         self.lemmas: Final[list[Lemma]] = []
+        self.statements: Final[list[Term]] = []
         self._by_statement: Final[dict[Term, Conjunct]] = {}
 
     def find(self, formula: Term) -> Conjunct | None:
@@ -231,8 +240,12 @@ class ProvedConjuncts:
         """Record the new conjuncts of a complete proof, unless later proofs cannot repeat its steps."""
         invariant, sources = plan.invariant, {c.name: x for x, c in lemmas.items()}
         new = {n: c for n, c in invariant.numbered.items() if not c.earlier}
-        if plan.families or plan.states or plan.searched or plan.implied:
+        if plan.families or plan.states or plan.searched:
             return
+        if plan.implied:  # the goal has no induction step that could be repeated
+            new = {number: c for number, c in new.items() if c.name != invariant.goal.name}
+            if any(invariant.goal.name in c.needs for c in new.values()):
+                return
         if invariant.proved.keys() != self.by_name.keys():  # another proof has taken names and numbers
             return
         assumptions = frozenset(plan.problem.from_model) - plan.left_out
@@ -247,7 +260,8 @@ class ProvedConjuncts:
             self._by_statement.setdefault(conjunct.formula, known)
             if conjunct is not invariant.types and not conjunct.corollary:
                 self.lemmas.append(sources.get(conjunct.name) or lemma_of(conjunct.formula, -number))
-                self._by_statement.setdefault(statement(self.lemmas[-1]), known)
+                self.statements.append(statement(self.lemmas[-1]))
+                self._by_statement.setdefault(self.statements[-1], known)
 
 
 def invariant_of(

@@ -9,7 +9,6 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause, without_checkpoints
-from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.written import lemma_of, written_predicates
 from tlaverify.search.infer.mining.selection import Mine, Selection
@@ -87,7 +86,9 @@ class _Miner:
     def __init__(self, run: InferenceRun, shapes: Shapes) -> None:
         self._run, self._shapes = run, shapes
         self._problem = replace(run.problem, typing=shapes.typing())
-        self._selection = Selection(shapes.mine, run.problem.searched, shapes.facts, shapes.demoted)
+        self._selection = Selection(
+            shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, run.shared.proved.statements
+        )
         self._postponed = set(shapes.unproved)
         """The types that the prover has rejected without lemmas.  They are tried only if a step fails."""
         self._selection.banned.update(self._postponed)
@@ -96,7 +97,6 @@ class _Miner:
     def prove(self) -> Synthesised | None:
         selection = self._selection
         for _ in range(_MAX_PROOFS):
-            selection.proved = [statement(lemma) for lemma in self._run.shared.proved.lemmas]
             if not selection.complete():
                 return None
             with without_checkpoints():  # or another proof may take the names of its lemmas
@@ -153,7 +153,8 @@ class _Miner:
         plan = self._shapes.with_steps(replace(plan, invariant=invariant.with_all_premises(names)))
         found: Checked | StepKey | None = None
         if lemmas and selection.is_consequence():
-            found = prover.check(replace(plan, implied=True), self._thoroughly)
+            alone = plan.invariant.without_premise(invariant.goal.name)  # so that other goals can reuse them
+            found = prover.check(replace(plan, invariant=alone, implied=True), self._thoroughly)
         if found is None or (isinstance(found, StepKey) and found.conjunct == invariant.goal.name):
             found = prover.check(plan, self._thoroughly)
         if isinstance(found, StepKey):
