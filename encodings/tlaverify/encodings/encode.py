@@ -27,7 +27,7 @@ from tlaverify.obligations.prepare import MAX_STEPS, Prepared, prepare
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "32"
+VERSION: Final = "33"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 

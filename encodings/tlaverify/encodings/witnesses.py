@@ -12,7 +12,7 @@ from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.instances import new_facts
-from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, covers
+from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, covers, match
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
@@ -61,8 +61,29 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     found = list(
         islice(covers(parts, possible, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))), MAX_INSTANCES)
     )
+    found += _combined_factors(parts, variables, possible)
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])
+
+
+def _combined_factors(
+    parts: Sequence[Term], variables: frozenset[Symbol], possible: Sequence[Term]
+) -> list[dict[Symbol, Term]]:
+    r"""The values ``i + j`` and ``i - j`` for ``\E k : a * k = e``, given ``a * i = b`` and ``a * j = c``.
+
+    Z3 5.4 happens to guess such a witness, and 5.5 does not.
+    """
+    if len(variables) != 1:
+        return []
+    (variable,) = variables
+    products = [side for h in possible if is_builtin(h, "=") for side in h.args if is_builtin(side, "*")]
+    wanted = (side for p in parts if is_builtin(p, "=") for side in p.args if is_builtin(side, "*"))
+    for pattern in (product for product in wanted if Apply(variable) in product.args):
+        matches = (match(pattern, product, variables, {}) for product in products)
+        factors = list(dict.fromkeys(values[variable] for values in matches if values))
+        if len(factors) == 2:
+            return [{variable: builtin(operator, *factors)} for operator in "+-"]
+    return []
 
 
 def _smallest_sets(parts: Sequence[Term], variables: frozenset[Symbol]) -> dict[Symbol, Term]:
