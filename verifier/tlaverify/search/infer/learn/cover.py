@@ -13,7 +13,7 @@ import random
 from collections.abc import Callable
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.search.infer.samples.sample import Sample, ones
 
 Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
@@ -68,11 +68,11 @@ class _SetCover:
         if not size or len(self.found) >= self._limit or self._steps <= 0:
             return
         self._steps -= 1
-        charge(Step.LEARNER_NODE)
         if not left:
             choices = allowed & ~alike
         else:
             choices = self._closest(left, allowed) if size > 1 else self._common(left, allowed)
+        charge(Operation.LEARNER_NODE, 1 + choices.bit_count() // 8)  # a leaf takes an eighth of the time
         for bit in ones(choices):
             more = named | self._named[bit]
             if len(more) <= self._elements:

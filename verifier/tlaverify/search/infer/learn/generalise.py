@@ -9,6 +9,7 @@ from itertools import islice, permutations
 from math import inf
 from typing import Any, Final
 
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.search.infer.learn.cover import Refute
@@ -177,6 +178,7 @@ def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int, lim
     known: list[int] = []
 
     def refute(chosen: tuple[int, ...]) -> int | None:
+        charge(Operation.LEARNER_NODE, len(known) // 50)
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
         if alike is None and len(known) >= limit:

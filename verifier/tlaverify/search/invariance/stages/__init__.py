@@ -74,12 +74,12 @@ STAGES: Final[tuple[Stage, ...]] = (
     _begin_quorums,
     with_own_predicates,
     _begin_general,
-    with_mined_lemmas,
-    with_larger_constants,
     with_hints,
     with_other_types,
-    without_circuit,
     with_mined_lemmas,
+    with_larger_constants,
+    without_circuit,
+    with_mined_lemmas,  # again, if other goals have new lemmas
     *_LONG_SEARCHES,
 )
 _STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
