@@ -18,7 +18,7 @@ from pathlib import Path
 from types import FrameType
 
 from tlaverify import api
-from tlaverify.kernel.meter import METER, SECOND, Step
+from tlaverify.kernel.meter import METER, SECOND, Operation
 
 SPECS = Path(__file__).resolve().parent.parent / "specs"
 MODELS = (
@@ -31,12 +31,12 @@ MODELS = (
     f"{SPECS}/protocols/TicketLockLiveness.tla",
 )
 PARTS = {
-    "states": (Step.COMPILED_NODE, Step.TRANSITION, Step.EVALUATION),
-    "gates": (Step.GROUND_FORMULA,),
-    "SAT": (Step.SAT_PROPAGATION,),
-    "learner": (Step.LEARNER_NODE,),
-    "proof text": (Step.PROOF_CHARACTER,),
-    "solvers": (Step.SOLVER_MICROSECOND,),
+    "states": (Operation.COMPILED_NODE, Operation.TRANSITION, Operation.EVALUATION),
+    "gates": (Operation.GROUND_FORMULA,),
+    "SAT": (Operation.SAT_PROPAGATION,),
+    "learner": (Operation.LEARNER_NODE,),
+    "proof text": (Operation.PROOF_CHARACTER,),
+    "solvers": (Operation.SOLVER_MICROSECOND,),
 }
 FILES = {
     "<states": "states",

@@ -7,13 +7,20 @@ from math import inf
 
 import pytest
 
-from tlaverify.kernel.meter import METER, Step, charge, checkpoint
-from tlaverify.search.engine.turns import PATIENCE, BudgetSpent, Job, Scheduler, at_most, without_checkpoints
+from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
+from tlaverify.search.engine.turns import (
+    PATIENCE,
+    BudgetSpent,
+    ScheduledJob,
+    Scheduler,
+    at_most,
+    without_checkpoints,
+)
 
 
 def work(seconds: float, checkpoints: bool = True) -> None:
     for _ in range(round(10 * seconds)):
-        charge(Step.SOLVER_MICROSECOND, 100_000)
+        charge(Operation.SOLVER_MICROSECOND, 100_000)
         if checkpoints:
             checkpoint()
 
@@ -41,7 +48,7 @@ def endless(spent: list[float]) -> Callable[[], bool]:
     return run
 
 
-def run_all(*jobs: Job, budget: float = 1.0) -> None:
+def run_all(*jobs: ScheduledJob, budget: float = 1.0) -> None:
     scheduler = Scheduler(budget)
     for job in jobs:
         scheduler.add(job)
@@ -50,7 +57,9 @@ def run_all(*jobs: Job, budget: float = 1.0) -> None:
 
 def test_a_quick_job_does_not_wait_for_a_long_one() -> None:
     log: list[str] = []
-    run_all(Job(finishing("long", 30, log), "lemmas"), Job(finishing("quick", 3, log), "lemmas"))
+    run_all(
+        ScheduledJob(finishing("long", 30, log), "lemmas"), ScheduledJob(finishing("quick", 3, log), "lemmas")
+    )
     assert log == ["quick", "long"]
 
 
@@ -58,7 +67,8 @@ def test_a_quick_job_does_not_wait_for_a_long_one() -> None:
 def test_jobs_that_share_objects_alternate_only_at_checkpoints(shares: str, order: list[str]) -> None:
     log: list[str] = []
     run_all(
-        Job(finishing("long", 30, log, checkpoints=False), "lemmas"), Job(finishing("quick", 1, log), shares)
+        ScheduledJob(finishing("long", 30, log, checkpoints=False), "lemmas"),
+        ScheduledJob(finishing("quick", 1, log), shares),
     )
     assert log == order
 
@@ -70,33 +80,36 @@ def test_checkpoints_can_be_suspended() -> None:
         with without_checkpoints():
             return finishing("long", 30, log)()
 
-    run_all(Job(run, "lemmas"), Job(finishing("quick", 1, log), "lemmas"))
+    run_all(ScheduledJob(run, "lemmas"), ScheduledJob(finishing("quick", 1, log), "lemmas"))
     assert log == ["long", "quick"]
 
 
 @pytest.mark.parametrize("budget", [0.5, 2])
 def test_searches_without_an_answer_share_the_budget_and_end(budget: float) -> None:
     spent: list[float] = []
-    run_all(Job(endless(spent), "lemmas"), Job(endless(spent), "lemmas"), budget=budget)
+    run_all(ScheduledJob(endless(spent), "lemmas"), ScheduledJob(endless(spent), "lemmas"), budget=budget)
     assert spent == pytest.approx([budget * PATIENCE / 2] * 2, abs=2)
 
 
 def test_many_hopeless_searches_do_not_starve_a_quick_one() -> None:
     log: list[str] = []
-    hopeless = [Job(endless([]), "lemmas") for _ in range(40)]
-    run_all(*hopeless, Job(finishing("quick", 8, log), "lemmas"))
+    hopeless = [ScheduledJob(endless([]), "lemmas") for _ in range(40)]
+    run_all(*hopeless, ScheduledJob(finishing("quick", 8, log), "lemmas"))
     assert log == ["quick"]
 
 
 def test_an_answer_renews_the_budget() -> None:
     spent: list[float] = []
-    run_all(Job(endless(spent), "lemmas"), Job(finishing("slow", 30, []), "lemmas"))
+    run_all(ScheduledJob(endless(spent), "lemmas"), ScheduledJob(finishing("slow", 30, []), "lemmas"))
     assert spent == pytest.approx([30 + PATIENCE], abs=3)
 
 
 def test_a_job_outside_the_budget_is_never_cut_short() -> None:
     log: list[str] = []
-    run_all(Job(endless([]), "lemmas"), Job(finishing("explored", 500, log), "states", budgeted=False))
+    run_all(
+        ScheduledJob(endless([]), "lemmas"),
+        ScheduledJob(finishing("explored", 500, log), "states", budgeted=False),
+    )
     assert log == ["explored"]
 
 
@@ -107,7 +120,7 @@ def test_a_part_of_a_job_can_have_a_limit_of_its_own() -> None:
         with at_most(4):
             return endless(spent)()
 
-    run_all(Job(run, "lemmas"))
+    run_all(ScheduledJob(run, "lemmas"))
     assert spent == pytest.approx([5], abs=1.5)
 
 
@@ -125,5 +138,5 @@ def test_an_interrupt_ends_all_jobs_and_leaves_no_alarm() -> None:
             log.append("cleaned up")
 
     with pytest.raises(KeyboardInterrupt):
-        run_all(Job(other, "states"), Job(interrupted, "lemmas"))
+        run_all(ScheduledJob(other, "states"), ScheduledJob(interrupted, "lemmas"))
     assert (log, METER.alarm) == (["cleaned up"], inf)

@@ -20,7 +20,7 @@ SECOND: Final = 1_000_000_000
 
 
 @unique
-class Step(IntEnum):
+class Operation(IntEnum):
     """The elementary steps.  Each value is the step's weight in units."""
 
     COMPILED_NODE = 450
@@ -54,13 +54,13 @@ class Meter(threading.local):
 
     def __init__(self) -> None:
         self.on_alarm: Callable[[bool], None] = lambda _: None
-        self.steps = dict.fromkeys(Step, 0)
+        self.steps = dict.fromkeys(Operation, 0)
 
 
 METER: Final = Meter()
 
 
-def charge(step: Step, count: int = 1) -> None:
+def charge(step: Operation, count: int = 1) -> None:
     """Count work.  Other work may run before this returns, but none that shares objects with the caller."""
     METER.steps[step] += count
     METER.spent += count * step

@@ -16,7 +16,7 @@ from tlaverify.encodings.finite.guesses import Guess
 from tlaverify.encodings.finite.spaces import as_space, list_elements, member_of_space
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
 from tlaverify.kernel.binders import fresh
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
@@ -104,7 +104,7 @@ class Grounder:
         self._uncharged += steps
         if self._uncharged > _FORMULAS_PER_CHARGE:
             formulas, self._uncharged = self._uncharged, 0
-            charge(Step.GROUND_FORMULA, formulas)
+            charge(Operation.GROUND_FORMULA, formulas)
 
     def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
         """Ground a formula to a function of the circuit's inputs. Raises TooLarge at the limit."""

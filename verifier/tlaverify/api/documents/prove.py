@@ -18,7 +18,7 @@ _WIDTH: Final = 100
 
 
 @dataclass(frozen=True, slots=True)
-class OpenStepJson:
+class UnprovedStepJson:
     """``counterexample`` has the lines of the text output, and ``values`` the same as data."""
 
     step: str
@@ -35,7 +35,7 @@ class FoundProofJson:
     written: bool
     extends: Sequence[str]
     proof: str
-    open: Sequence[OpenStepJson]
+    open: Sequence[UnprovedStepJson]
 
 
 def prove_exit(result: ProveResult) -> Exit:
@@ -80,7 +80,7 @@ def _describe_proof(proof: FoundProof) -> FoundProofJson:
         extends=proof.extends,
         proof=proof.text,
         open=[
-            OpenStepJson(
+            UnprovedStepJson(
                 step=step,
                 formula=formulas.get(step),
                 counterexample=None if refuted is None else refuted.lines(_WIDTH),

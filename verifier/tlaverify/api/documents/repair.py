@@ -18,7 +18,7 @@ from tlaverify.search.repair.run import ModuleRepair
 
 
 @dataclass(frozen=True, slots=True)
-class ViolatedCheck:
+class ViolationAfterRepair:
     check: str
     trace: PrintedTrace | None
 
@@ -32,7 +32,7 @@ class RepairJson:
     written: bool
     open: Sequence[str]
     open_steps: Sequence[OpenStepJson]
-    violations: Sequence[ViolatedCheck]
+    violations: Sequence[ViolationAfterRepair]
     notes: Sequence[str]
 
 
@@ -104,6 +104,6 @@ def _describe_repair(result: ModuleRepair, written: bool) -> RepairJson:
             for r in t.results
             if not r.proved
         ],
-        violations=[ViolatedCheck(name, print_trace(v.trace) if v else None) for name, v in found],
+        violations=[ViolationAfterRepair(name, print_trace(v.trace) if v else None) for name, v in found],
         notes=result.notes,
     )

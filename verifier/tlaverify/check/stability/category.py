@@ -39,7 +39,7 @@ def categorise_by_count(solved: int, tried: int) -> Category:
 
     This is stricter than ``inferred``, which estimates the success rate among all possible mutants.
 
-    >>> counted(19, 20)
+    >>> categorise_by_count(19, 20)
     <Category.UNSTABLE: 'unstable'>
     """
     if not tried:
@@ -56,7 +56,7 @@ def infer_category(counts: Iterable[tuple[int, int]]) -> Category:
     stable if significantly above 95 %.  If the kinds disagree, the query is unstable.  Kinds with fewer than
     ENOUGH mutants are ignored.
 
-    >>> inferred([(60, 60), (60, 60)]), inferred([(60, 60), (40, 60)]), inferred([(10, 10)])
+    >>> infer_category([(60, 60), (60, 60)]), infer_category([(60, 60), (40, 60)]), infer_category([(10, 10)])
     (<Category.STABLE: 'stable'>, <Category.UNSTABLE: 'unstable'>, <Category.INCONCLUSIVE: 'inconclusive'>)
     """
     each = {_one(solved, tried) for solved, tried in counts if tried >= MIN_MUTANTS}

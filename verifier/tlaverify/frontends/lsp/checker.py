@@ -57,7 +57,7 @@ class _Document:
     outcomes: tuple[Snapshot | None, tuple[Diagnostic, ...]] = (None, ())
 
 
-class Checker:
+class DocumentChecker:
     """The proofs of the open modules.
 
     publish  called from the threads with the path of a module whose ``state`` has changed.

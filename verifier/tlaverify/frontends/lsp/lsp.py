@@ -1,4 +1,4 @@
-"""The language server: it connects the protocol with a ``Checker``."""
+"""The language server: it connects the protocol with a ``DocumentChecker``."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from pygls.protocol import LanguageServerProtocol, lsp_method
 from pygls.protocol.json_rpc import JsonRPCNotification
 
 from tlaverify.frontends.lsp.arguments import path_of
-from tlaverify.frontends.lsp.checker import Checker
+from tlaverify.frontends.lsp.checker import DocumentChecker
 from tlaverify.frontends.lsp.messages import Messages, details
 from tlaverify.frontends.lsp.moved import Marked
 from tlaverify.frontends.lsp.progress import ProgressDisplay
@@ -68,7 +68,7 @@ class _Protocol(LanguageServerProtocol):
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """The server's settings; options, cache, roots and ledgers are as for a ``Checker``."""
+    """The server's settings; options, cache, roots and ledgers are as for a ``DocumentChecker``."""
 
     options: Options
     cache: Path | None
@@ -92,7 +92,9 @@ class Server(LanguageServer):
         self.paths: Final = SearchPaths(folder / "paths")
         self._folder: Final = folder
         self.cache: Final = setup.cache
-        self.checker: Final = Checker(self._news, setup.options, setup.cache, setup.roots, setup.ledgers)
+        self.checker: Final = DocumentChecker(
+            self._news, setup.options, setup.cache, setup.roots, setup.ledgers
+        )
         self.display: Final = ProgressDisplay(self, self.checker)
         self.uris: Final[dict[Path, str]] = {}
         self._loop: asyncio.AbstractEventLoop | None = None

@@ -10,13 +10,13 @@ from lsprotocol import types
 if TYPE_CHECKING:
     from pygls.lsp.server import LanguageServer
 
-    from tlaverify.frontends.lsp.checker import Checker
+    from tlaverify.frontends.lsp.checker import DocumentChecker
 
 
 class ProgressDisplay:
     """Shows the progress of a server's checker."""
 
-    def __init__(self, server: LanguageServer, checker: Checker) -> None:
+    def __init__(self, server: LanguageServer, checker: DocumentChecker) -> None:
         self._server: Final = server
         self._checker: Final = checker
         self._token: str | None = None

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Lambda, Num, Symbol, Term
@@ -85,7 +85,7 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
         value = OUT_OF_STEPS
     except RecursionError:
         value = Undefined("nested too deeply to be evaluated")
-    charge(Step.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
+    charge(Operation.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
     return value
 
 

@@ -15,7 +15,7 @@ from math import inf
 from random import Random
 from typing import Final
 
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.modelcheck.liveness import StepTest, StepTests, find_lasso
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -344,7 +344,7 @@ class ModelChecker:
         while queue and len(parents) < limit and self._wanted:
             key, failures = queue[0], self._failures
             following = successors(key, self._failed)
-            charge(Step.TRANSITION, len(following) + len(self._state_tests) + 1)
+            charge(Operation.TRANSITION, len(following) + len(self._state_tests) + 1)
             if not following and failures == self._failures:
                 self._deadlock(key)
             if plain and not self._step_tests and not self._liveness:

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.space import MAX_CACHED, StateSpace
 from tlaverify.models.modelcheck.tableau import Automaton, automata
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
@@ -115,7 +115,7 @@ class _Product:
                         self._parents.append(node)
                     edges.append((target, move.postponed))
             self._edges[node] = edges
-            charge(Step.TRANSITION, len(edges))
+            charge(Operation.TRANSITION, len(edges))
 
     def lasso(self) -> StateLasso | None:
         found = self._accepted(self._edges)
@@ -136,7 +136,7 @@ class _Product:
 
     def _accepted(self, edges: _Edges) -> tuple[_Edges, list[tuple[int, int]]] | None:
         """An accepted component, and the edges that a cycle in it must take."""
-        charge(Step.TRANSITION, sum(map(len, edges.values())))
+        charge(Operation.TRANSITION, sum(map(len, edges.values())))
         for component in sorted(_components(edges), key=min):
             inside = set(component)
             own = {n: [e for e in edges[n] if e[0] in inside] for n in sorted(component)}

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate.values import Function
 from tlaverify.models.states.problems import OutOfSteps
 
@@ -115,7 +115,7 @@ def explore(
                     complete = False
                     break
             number += 1
-            charge(Step.TRANSITION, len(instance.system.actions))
+            charge(Operation.TRANSITION, len(instance.system.actions))
     except OutOfSteps:
         complete = False
     finally:

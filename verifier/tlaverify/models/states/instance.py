@@ -10,7 +10,7 @@ from math import isqrt
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
@@ -377,7 +377,7 @@ class Instance:
         if key not in self._functions:
             self._functions[key] = self._compiling(text)
             self._sizes[self._functions[key]] = self._size(term)
-            charge(Step.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
+            charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
         return self._functions[key]
 
     def _size(self, term: Term) -> int:
@@ -393,7 +393,7 @@ class Instance:
         self._uncharged += calls * self._sizes.get(function, 1)
         if self._uncharged > _NODES_PER_CHARGE:
             nodes, self._uncharged = self._uncharged, 0
-            charge(Step.COMPILED_NODE, nodes)
+            charge(Operation.COMPILED_NODE, nodes)
 
     def value(self, term: Term) -> Value:
         """The value of a term that reads no variables."""

@@ -36,7 +36,7 @@ class NamedFormula:
 
 
 @dataclass(frozen=True, slots=True)
-class Need:
+class NeedJson:
     """A lemma is needed to preserve a formula under an action."""
 
     for_: str
@@ -47,7 +47,7 @@ class Need:
 class LemmaJson:
     name: str
     formula: str
-    needed: Sequence[Need]
+    needed: Sequence[NeedJson]
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,7 +305,7 @@ def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
         LemmaJson(
             named.name,
             _flat(expand_conjunct(problem, named)),
-            [Need(names[r.target], r.action) for r in outcome.reasons if r.lemma == lemma],
+            [NeedJson(names[r.target], r.action) for r in outcome.reasons if r.lemma == lemma],
         )
         for lemma, named in outcome.lemmas.items()
     ]

@@ -17,7 +17,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Symbol, builtin
+from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof, contradiction
 from tlaverify.models.modelcheck.exploration import (
@@ -43,12 +43,13 @@ from tlaverify.models.modelcheck.results import (
     CheckKind,
     Finding,
     Status,
+    Violation,
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.opening import open_exploration
 from tlaverify.search.answers.subject import Question, Subject, read_subject
-from tlaverify.search.engine.turns import BudgetSpent, Cost, Job, Scheduler, at_most, pause
+from tlaverify.search.engine.turns import BudgetSpent, Cost, ScheduledJob, Scheduler, at_most, pause
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.ask import InvariantSearch
@@ -75,7 +76,9 @@ _SMALL_STATES: Final = 10_000
 _EVIDENCE_STATES: Final = 3_000
 """The number of the model's states in which the search tests each lemma."""
 _BRIEF_SECONDS: Final = 1.5
-"""For a proof of freedom from deadlock, or of an invariant that only the model's replacements violate."""
+"""For a proof of freedom from deadlock, which the exploration usually settles too."""
+_EXPLANATION_SECONDS: Final = 10.0
+"""For a proof of an invariant that only the model's replacements violate.  The trace is shown before."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -316,12 +319,12 @@ class _Session:
             eager = min(seconds, _EAGER_SECONDS)
             return eager / max(1, len(checks)) + _LATE_WEIGHT * (seconds - eager)
 
-        scheduler.add(Job(explore, shares="states", rank=rank, budgeted=False))
+        scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
             scheduler.add(self._job(check, named=len(checks) > 1))
         scheduler.run()
 
-    def _job(self, check: Check, named: bool) -> Job:
+    def _job(self, check: Check, named: bool) -> ScheduledJob:
         """The search for a proof.  It starts again when the exploration finds a violation.
 
         named  whether messages begin with the name of the check.
@@ -340,7 +343,7 @@ class _Session:
             nonlocal known
             while True:
                 known = self._finding(check).violation
-                if known is not None and not known.trace.given and known.trace.loop is None:
+                if known is not None and not self._needs_explanation(known):
                     return True
                 with suppress(_Refuted):
                     return self._record(check, self._attempt(check, progress))
@@ -348,7 +351,17 @@ class _Session:
         def rank(seconds: float) -> float:
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
-        return Job(run, shares="lemmas", rank=rank, on_resume=restart_if_refuted)
+        return ScheduledJob(run, shares="lemmas", rank=rank, on_resume=restart_if_refuted)
+
+    def _needs_explanation(self, violation: Violation) -> bool:
+        """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
+        if violation.trace.given or violation.trace.loop is not None:
+            return True
+        statements = (fact.hypothesis.statement for fact in self._subject.system.assumptions)
+        assumed = [statement for statement in statements if isinstance(statement, Term)]
+        exploration = self._exploration
+        # The trace itself does not depend on a definition that only an ASSUME uses.
+        return exploration is not None and exploration.replaced_in(assumed) != exploration.replaced_in(())
 
     def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
         """Search for a proof; after a lasso, only for the missing fairness."""
@@ -367,7 +380,7 @@ class _Session:
             return PropertySearch(self._search, check, finding, budget, progress).attempt()
         if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
-            with at_most(_BRIEF_SECONDS * budget):
+            with at_most(budget * (_BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS)):
                 attempt = self._search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
             return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:

@@ -52,7 +52,7 @@ class BudgetSpent(BaseException):
 
 
 @dataclass(frozen=True, slots=True)
-class Job:
+class ScheduledJob:
     """Work for the scheduler.
 
     run        does the work, and returns whether it has found an answer.
@@ -81,7 +81,7 @@ class _Coroutine(greenlet):
     deadline  the value of ``spent`` from which it gets BudgetSpent at a checkpoint.
     """
 
-    def __init__(self, job: Job, scheduler: Scheduler, queued: int) -> None:
+    def __init__(self, job: ScheduledJob, scheduler: Scheduler, queued: int) -> None:
         super().__init__(job.run, scheduler.home)
         self.job: Final = job
         self.scheduler: Final = scheduler
@@ -108,7 +108,7 @@ class Scheduler:
         self._turn_began = 0
         self._unblocking = False
 
-    def add(self, job: Job) -> None:
+    def add(self, job: ScheduledJob) -> None:
         self._jobs.append(_Coroutine(job, self, next(self._tickets)))
 
     @property

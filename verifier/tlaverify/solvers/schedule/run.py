@@ -8,7 +8,7 @@ from contextlib import nullcontext
 from typing import cast
 
 from tlaverify.kernel.garbage import settled
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
 from tlaverify.solvers.pool import WorkerJob
@@ -89,7 +89,7 @@ def run(
             outcomes[index] = result_for(obligation, verdict or Unknown(reason))
     kept = tuple(r for r in outcomes if r is not None)
     if not interrupted:
-        charge(Step.SOLVER_MICROSECOND, sum(map(_microseconds, kept)))
+        charge(Operation.SOLVER_MICROSECOND, sum(map(_microseconds, kept)))
     return RunResult(kept, interrupted, stopped, clock(), restarts)
 
 
@@ -139,7 +139,7 @@ def results(
     finally:
         if not finished:
             pool.close()
-    charge(Step.SOLVER_MICROSECOND, work)  # only now are the workers free for another search
+    charge(Operation.SOLVER_MICROSECOND, work)  # only now are the workers free for another search
 
 
 def _microseconds(result: Result) -> int:

@@ -7,7 +7,7 @@ from itertools import permutations, product
 from typing import Any, Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.samples.sample import Sample, ones
@@ -66,7 +66,7 @@ class Lemma:
             Literal(x.atom, tuple(place[v] for v in x.variables), x.positive) for x in literals
         )
         self.key: Final = self._key()
-        charge(Step.LEARNER_NODE, 2 * len(literals))
+        charge(Operation.LEARNER_NODE, 2 * len(literals))
         self._hash: Final = hash(self.key)
         self._instances: Final[dict[Sample, list[tuple[int, int]]]] = {}
 
@@ -109,7 +109,7 @@ class Lemma:
         found = self._instances.get(sample)
         if found is None:
             found = self._instances[sample] = list(dict.fromkeys(self._ground(sample)))
-            charge(Step.LEARNER_NODE, len(found))
+            charge(Operation.LEARNER_NODE, len(found))
         return found
 
     def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
@@ -141,7 +141,7 @@ class Lemma:
             """A bit of a state in which the literals are true, for some values of the open variables."""
             if not left:
                 return states & -states
-            charge(Step.LEARNER_NODE)
+            charge(Operation.LEARNER_NODE)
             literal, rest = left[0], left[1:]
             new = [v for v in dict.fromkeys(literal.variables) if values[v] is _OPEN]
             for chosen in product(*(sample.elements(self.sorts[v]) for v in new)):

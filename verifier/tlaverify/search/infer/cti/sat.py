@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 
 _MAX_CONFLICTS: Final = 5_000
 """The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
@@ -58,7 +58,7 @@ class SatSolver:
             answer = self._solver.solve_limited(assumed, expect_interrupt=True)
             before, self._propagations = self._propagations, self._solver.accum_stats()["propagations"]
             # Each call also resets the phases and reads the model, which visits every gate.
-            charge(Step.SAT_PROPAGATION, self._propagations - before + len(self._defined))
+            charge(Operation.SAT_PROPAGATION, self._propagations - before + len(self._defined))
             if answer is not None:
                 return bool(answer)
         return None

@@ -16,15 +16,15 @@ from random import Random
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.mining.literals import (
     Column,
-    Comparison,
+    LiteralSet,
+    MinedComparison,
     Row,
     Scope,
-    Vocabulary,
     column_of,
     rows_of,
 )
@@ -57,7 +57,7 @@ class _Literal:
     reads     the state variables in it.
     """
 
-    comparison: Comparison
+    comparison: MinedComparison
     positive: bool
     possible: int
     true: int
@@ -80,7 +80,7 @@ class _Cube:
 class _Table:
     """The comparisons of one scope in reachable rows."""
 
-    def __init__(self, scope: Scope, vocabulary: Vocabulary, evidence: Sequence[Walks]) -> None:
+    def __init__(self, scope: Scope, vocabulary: LiteralSet, evidence: Sequence[Walks]) -> None:
         self.scope: Final = scope
         chance, rows = Random(1), list[Row]()
         states = [(walks, state) for walks in evidence for state in walks.states]
@@ -100,9 +100,9 @@ class _Table:
         self._reads = {c: {*variables_in(c.formula(True), definitions)} for c in comparisons}
 
     def _evaluate(
-        self, comparisons: Sequence[Comparison], rows: Sequence[Row], columns: dict[Term, Column]
+        self, comparisons: Sequence[MinedComparison], rows: Sequence[Row], columns: dict[Term, Column]
     ) -> Iterator[tuple[int, int]]:
-        charge(Step.LEARNER_NODE, len(comparisons))
+        charge(Operation.LEARNER_NODE, len(comparisons))
         for comparison in comparisons:
             for term in (comparison.left, comparison.right):
                 if term not in columns:
@@ -170,7 +170,7 @@ class _Search:
             excluded = self._count(reduce(and_, (x.true for x in literals)))
             if excluded >= self._least:
                 yield _Cube(self._table, literals, excluded)
-        charge(Step.LEARNER_NODE, (_MAX_NODES - self._left) // 50)
+        charge(Operation.LEARNER_NODE, (_MAX_NODES - self._left) // 50)
 
     def _extend(
         self, chosen: tuple[_Literal, ...], possible: int, true: int, left: Sequence[_Literal], size: int
@@ -205,7 +205,9 @@ class _Search:
             others, term = literals[:place] + literals[place + 1 :], literal.comparison.left
             labels = [x for x in self._labels if x.comparison.left == term and _never_holds((*others, x))]
             if len(labels) > 1:
-                comparison = Comparison("\\in", term, builtin("{}", *(x.comparison.right for x in labels)))
+                comparison = MinedComparison(
+                    "\\in", term, builtin("{}", *(x.comparison.right for x in labels))
+                )
                 possible, true = (
                     reduce(or_, (x.possible for x in labels)),
                     reduce(or_, (x.true for x in labels)),
@@ -239,7 +241,7 @@ def _clause(cube: _Cube) -> Term:
 class ClauseMiner:
     """Finds clauses that are true in all states of the evidence."""
 
-    def __init__(self, vocabulary: Vocabulary, evidence: Sequence[Walks]) -> None:
+    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks]) -> None:
         self._vocabulary, self._evidence = vocabulary, evidence
         self._tables: dict[Scope, _Table] = {}
 

@@ -12,7 +12,7 @@ from itertools import combinations, islice, permutations, product
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Level, Num, Str, Symbol, Term, builtin, conjunction, ref
@@ -32,7 +32,7 @@ _MAX_LABELS: Final = 30
 
 
 @dataclass(frozen=True, slots=True)
-class Comparison:
+class MinedComparison:
     """``left relation right``, where the relation is ``=``, ``<=`` or membership."""
 
     relation: str
@@ -69,7 +69,7 @@ def _rows_of(column: Column, kind: type) -> int:
     return sum(rows for value, rows in column.items() if isinstance(value, kind))
 
 
-class Vocabulary:
+class LiteralSet:
     """The scopes of a system, and the terms in each.
 
     extra  further terms without bound variables.
@@ -137,7 +137,7 @@ class Vocabulary:
             )
         return list(dict.fromkeys(found))
 
-    def comparisons(self, columns: dict[Term, Column]) -> Iterator[Comparison]:
+    def comparisons(self, columns: dict[Term, Column]) -> Iterator[MinedComparison]:
         """The comparisons between terms that have similar values."""
         values = {term: set(column) for term, column in columns.items()}
         fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
@@ -145,8 +145,8 @@ class Vocabulary:
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
         for term, own in values.items():
             if own and all(isinstance(value, Boolean) for value in own):
-                yield Comparison("=", term, builtin("TRUE"))
-            yield from (Comparison("=", term, name) for name in self._names_of(term, own))
+                yield MinedComparison("=", term, builtin("TRUE"))
+            yield from (MinedComparison("=", term, name) for name in self._names_of(term, own))
         for left, right in combinations(values, 2):
             shared = values[left] & values[right]
             # Sets are compared through their elements.  Labels and empty values are equal by chance.
@@ -154,13 +154,13 @@ class Vocabulary:
                 any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared)
                 and not {left, right} <= fixed
             ):
-                yield Comparison("=", left, right)
+                yield MinedComparison("=", left, right)
         for left, right in permutations(numbers, 2):
             if not {left, right} <= fixed:
-                yield Comparison("<=", left, right)
+                yield MinedComparison("<=", left, right)
         for left, right in product(values, repeat=2):
             if not values[left].isdisjoint(members[right]):
-                yield Comparison("\\in", left, right)
+                yield MinedComparison("\\in", left, right)
 
     def _names_of(self, term: Term, values: set[Value]) -> Iterator[Term]:
         """The constants that the term may equal: labels, None, and the empty set."""
@@ -180,7 +180,7 @@ def rows_of(walks: Walks, state: State, scope: Scope) -> list[Row]:
         assert bound.domain is not None
         elements = walks.members(bound.domain, tuple(b.symbol for b in scope[:number]))
         rows = [(*row, element) for row in rows for element in elements(state, *row)]
-    charge(Step.LEARNER_NODE, 1 + len(rows) // 20)
+    charge(Operation.LEARNER_NODE, 1 + len(rows) // 20)
     return [(walks, state, row) for row in rows]
 
 
@@ -194,5 +194,5 @@ def column_of(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
         value = evaluators[walks](state, *[values[i] for i in places])
         if value is not None:
             column[value] = column.get(value, 0) | 1 << number
-    charge(Step.LEARNER_NODE, len(rows) // 20)
+    charge(Operation.LEARNER_NODE, len(rows) // 20)
     return column

@@ -11,7 +11,7 @@ from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.counters import counter_equations, sums_of_counters
-from tlaverify.search.infer.mining.literals import Vocabulary
+from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.splicing import Spliced, Splicer
 from tlaverify.search.infer.mining.walks import Walks
@@ -59,11 +59,11 @@ class Mine:
 
     @cached_property
     def clauses(self) -> ClauseMiner:
-        vocabulary = Vocabulary(self.paths, self.evidence, self._goals, sums_of_counters(self.paths))
+        vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sums_of_counters(self.paths))
         return ClauseMiner(vocabulary, self.evidence)
 
 
-class Selection:
+class FactSelection:
     """The lemmas for one goal.
 
     known    formulas that are proved, and that each step may assume.

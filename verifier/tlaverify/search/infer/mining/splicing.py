@@ -12,7 +12,7 @@ from random import Random
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import METER, SECOND, Step, charge
+from tlaverify.kernel.meter import METER, SECOND, Operation, charge
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Value, function, pairs
 from tlaverify.models.states.explore import State
@@ -77,7 +77,7 @@ class Splicer:
         for _ in range(tries if places else 0):
             if METER.spent > end:
                 break
-            charge(Step.LEARNER_NODE, 3)
+            charge(Operation.LEARNER_NODE, 3)
             if around:
                 base = chance.choice(around)
                 walks, state = base.walks, base.state
@@ -156,7 +156,7 @@ class Splicer:
         for spliced in states:
             following = self._successors(spliced, action)
             if following is not None and key not in spliced.breaks:
-                charge(Step.LEARNER_NODE, 1 + len(following) // 4)
+                charge(Operation.LEARNER_NODE, 1 + len(following) // 4)
                 spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
             if undefined if following is None else spliced.breaks[key]:
                 found.append(spliced)
@@ -165,7 +165,7 @@ class Splicer:
     def satisfying(self, invariant: Sequence[Term], states: Sequence[Spliced] | None = None) -> list[Spliced]:
         """Those of the states that satisfy the invariant; by default, of the whole pool."""
         states = self._pool if states is None else states
-        charge(Step.LEARNER_NODE, len(states) // 8)
+        charge(Operation.LEARNER_NODE, len(states) // 8)
         return list(filter(self._test(invariant), states))
 
     def _test(self, formulas: Sequence[Term]) -> Callable[[Spliced], bool]:

@@ -17,7 +17,7 @@ from typing import Any, Final, TypeVar
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Unlisted
@@ -102,7 +102,7 @@ class Columns:
         """
         slots = {p: i for i, p in enumerate(atom.parameters)}
         rows = list(product(*(self._elements(s) for s in atom.sorts)))
-        charge(Step.LEARNER_NODE, len(rows))
+        charge(Operation.LEARNER_NODE, len(rows))
         try:
             column = self._formula(atom.term, slots, len(slots))
             found = [column(row) for row in rows]

@@ -13,7 +13,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Cause, Unknown
 from tlaverify.search.engine.checker import Checker
@@ -189,7 +189,7 @@ class ProofChecker:
         module, keys = build_proof(plan, self.path.stem)
         module = extended or module
         text = module.text()
-        charge(Step.PROOF_CHARACTER, len(text))
+        charge(Operation.PROOF_CHARACTER, len(text))
         snapshot = self.workspace.change(self.path, text, self.roots)
         steps = (
             pair for unit in module.units for pair in _statements(unit.proof, f"{module.name}!{unit.name}")

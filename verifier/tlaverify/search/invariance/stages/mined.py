@@ -11,7 +11,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause, without_checkpoints
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.written import lemma_of, written_predicates
-from tlaverify.search.infer.mining.selection import Mine, Selection
+from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.walks import evidence, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.invariance.certify.check import Checked
@@ -86,7 +86,7 @@ class _Miner:
     def __init__(self, run: InferenceRun, shapes: Shapes) -> None:
         self._run, self._shapes = run, shapes
         self._problem = replace(run.problem, typing=shapes.typing())
-        self._selection = Selection(
+        self._selection = FactSelection(
             shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, run.shared.proved.statements
         )
         self._postponed = set(shapes.unproved)
