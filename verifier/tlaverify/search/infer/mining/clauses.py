@@ -7,6 +7,7 @@ reason for it excludes all counterexamples of the same action, so the search max
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import reduce
@@ -128,11 +129,13 @@ class _Table:
         everything, literals = (1 << self._size) - 1, []
         for comparison, (is_true, is_false) in zip(comparisons, given, strict=True):
             true, false = self._bits[comparison]
-            partial, reads = true | false != everything, self._reads[comparison]
+            literal = functools.partial(
+                _Literal, comparison, partial=true | false != everything, reads=self._reads[comparison]
+            )
             # ``x = y => P(x, y)`` is a clumsy way to say ``P(x, x)``.
             if comparison.relation != "=" or not {comparison.left, comparison.right} <= bare:
-                literals.append(_Literal(comparison, True, everything & ~false, is_true, partial, reads))
-            literals.append(_Literal(comparison, False, everything & ~true, is_false, partial, reads))
+                literals.append(literal(positive=True, possible=everything & ~false, true=is_true))
+            literals.append(literal(positive=False, possible=everything & ~true, true=is_false))
         return _Search(self, literals, masks)
 
 
