@@ -34,6 +34,15 @@ Next == \E k \in {j \in 1..9 : j = TLCGet("level")} : x < 6 /\ x' = k
 First == TRUE
 Inv == x # 4
 """
+PASSED = r"""
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == x < 6 /\ x' = x + 1 /\ UNCHANGED y
+Call(F(_), a) == F(a)
+First == TLCGet("level") < 20
+Inv == y + Call(TLCGet, "level") < 4
+"""
+THEOREM = "THEOREM Easy == TRUE OBVIOUS\n"
 
 
 def check(text: str, folder: Path, monkeypatch: pytest.MonkeyPatch, selector: str = "M.cfg") -> int:
@@ -60,7 +69,25 @@ def test_a_domain_that_tlc_evaluates_only_once_gets_a_warning(
     assert "only once" in "".join(capsys.readouterr())
 
 
-def test_a_module_without_its_suffix_selects_its_model(
+def test_the_level_is_read_through_an_operator_argument(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert check(MUTUAL + "THEOREM Easy == TRUE OBVIOUS\n", tmp_path, monkeypatch, "M") == 10
+    assert check(PASSED, tmp_path, monkeypatch) == 10
+
+
+@pytest.mark.parametrize("selector", ["M", "M*"])
+def test_the_name_of_a_module_selects_its_model_in_any_folder(
+    selector: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (folder := tmp_path / "spec").mkdir()
+    assert check(MUTUAL + THEOREM, folder, monkeypatch, selector) == 10
+    monkeypatch.chdir(tmp_path)
+    assert run(["check", selector, "--jobs", "1"]) == 10
+
+
+def test_a_theorem_with_the_name_of_a_module_selects_no_model(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert check(MUTUAL, tmp_path, monkeypatch) == 10
+    Path("P.tla").write_text("---- MODULE P ----\nTHEOREM M == TRUE OBVIOUS\n====\n", encoding="utf-8")
+    assert run(["check", "P.tla", "M", "--jobs", "1"]) == 0

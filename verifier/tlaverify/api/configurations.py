@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
+from fnmatch import fnmatchcase
 from glob import glob
 from pathlib import Path
 
+from tlaverify.check.session.find_modules import find_modules
 from tlaverify.check.session.folders import Folders, is_inside
 from tlaverify.check.session.selectors import IdSelector, PathSelector, parse_selector
 
@@ -47,8 +49,8 @@ def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Pa
             found[text] = [Path(path) for path in paths or [text]]
         elif isinstance(parse_selector(text), PathSelector) and not (has_ids and Path(text).is_file()):
             found[text] = [*configurations(paths, folders, skipped).values()] if paths else []
-        elif Path(f"{text}.tla").is_file():  # a forgotten suffix must not skip the module's model
-            found[text] = [*configurations([f"{text}.tla"], folders, skipped).values()]
+        elif modules := _modules_named(text, texts, folders):
+            found[text] = [*configurations(modules, folders, skipped).values()]
         else:
             found[text] = []
     return found
@@ -56,6 +58,14 @@ def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Pa
 
 def is_configuration(selector: str) -> bool:
     return selector.endswith(".cfg") and not Path(selector).is_dir()
+
+
+def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[str]:
+    """The files of the modules that an id selects as a whole.  The other selectors decide where to look."""
+    if "!" in text or not isinstance(parse_selector(text), IdSelector):
+        return []
+    files = find_modules([parse_selector(t) for t in texts if not is_configuration(t)], folders).files
+    return [str(file.path) for file in files if fnmatchcase(file.path.stem, text)]
 
 
 def _expand(text: str) -> list[str]:

@@ -181,11 +181,13 @@ class TermProperties:
         )
 
     def by_level(self, term: Term) -> bool:
-        """Whether the term reads ``TLCGet("level")``, the number of states on a path to the current one."""
+        """Whether the term may read ``TLCGet("level")``, the length of a path to the current state."""
 
         def asks(part: Term) -> bool:
-            is_level = isinstance(part, Apply) and part.args == (Str("level"),)
-            return is_level and self.standard_name(part) == ("TLC", "TLCGet")
+            if not isinstance(part, Apply) or self.standard_name(part) != ("TLC", "TLCGet"):
+                return False
+            # If TLCGet or its key is passed as an argument, the key is known only after calls are expanded.
+            return part.args in ((), (Str("level"),)) or bool(part.args[0].free)
 
         return self._reaches(term, asks, lambda _: True, self._by_level)
 
