@@ -42,6 +42,18 @@ Call(F(_), a) == F(a)
 First == TLCGet("level") < 20
 Inv == y + Call(TLCGet, "level") < 4
 """
+LARGE = r"""---- MODULE M ----
+EXTENDS Naturals
+CONSTANT N
+VARIABLE x
+Large == N > 10
+ASSUME N \in Nat /\ Large
+Init == x = 0
+Next == x' = (x + 1) % 6
+Any == TRUE
+Inv == x < N
+====
+"""
 THEOREM = "THEOREM Easy == TRUE OBVIOUS\n"
 
 
@@ -91,3 +103,22 @@ def test_a_theorem_with_the_name_of_a_module_selects_no_model(
     assert check(MUTUAL, tmp_path, monkeypatch) == 10
     Path("P.tla").write_text("---- MODULE P ----\nTHEOREM M == TRUE OBVIOUS\n====\n", encoding="utf-8")
     assert run(["check", "P.tla", "M", "--jobs", "1"]) == 0
+
+
+def test_a_module_without_theorems_can_be_selected_by_name(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert check(PASSED.replace("< 4", "< 40"), tmp_path, monkeypatch, "M") == 0
+    Path("M.cfg").unlink()
+    assert run(["check", "M", "--jobs", "1"]) == 12
+
+
+def test_a_replaced_assumption_without_small_constants_keeps_the_violation(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("M.tla").write_text(LARGE, encoding="utf-8")
+    Path("M.cfg").write_text(
+        "INIT Init NEXT Next INVARIANT Inv CONSTANTS N = 3 Large <- Any", encoding="utf-8"
+    )
+    assert run(["infer", "M.cfg", "--jobs", "1"]) == 10

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from fnmatch import fnmatchcase
 from glob import glob
 from pathlib import Path
 
@@ -62,10 +61,11 @@ def is_configuration(selector: str) -> bool:
 
 def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[str]:
     """The files of the modules that an id selects as a whole.  The other selectors decide where to look."""
-    if "!" in text or not isinstance(parse_selector(text), IdSelector):
+    selector = parse_selector(text)
+    if not isinstance(selector, IdSelector) or "!" in text:
         return []
     files = find_modules([parse_selector(t) for t in texts if not is_configuration(t)], folders).files
-    return [str(file.path) for file in files if fnmatchcase(file.path.stem, text)]
+    return [str(file.path) for file in files if selector.names_module(file.path.stem)]
 
 
 def _expand(text: str) -> list[str]:

@@ -52,6 +52,10 @@ class IdSelector:
         """Whether it contains wildcards."""
         return "*" in self.text or "?" in self.text
 
+    def names_module(self, name: str) -> bool:
+        """Whether it selects the whole module, and not only theorems or steps."""
+        return "!" not in self.text and _is(self, name)
+
 
 Selector = PathSelector | LineSelector | IdSelector
 

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.models.evaluate.values import Value
@@ -380,7 +380,11 @@ class _Session:
             return PropertySearch(self._search, check, finding, budget, progress).attempt()
         if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
-            with at_most(budget * (_BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS)):
+            seconds = _BRIEF_SECONDS if check.formula is None else _EXPLANATION_SECONDS
+            attempt = ProofAttempt()
+            # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
+            ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
+            with at_most(budget * seconds), suppress(*ignored):
                 attempt = self._search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
             return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.kernel.binders import fresh_like, instantiate, open_first
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
@@ -371,7 +371,9 @@ class _Writer:
             return False
         if term.binder is Binder.EXISTS:
             for domain in (bound.domain for bound in term.bounds if bound.domain is not None):
-                if self.w.facts.by_level(domain) and not self.w.facts.reads(domain).now:
+                facts = self.w.facts
+                reads_level = facts.by_level(domain) and Str("level") in facts.all_of(domain)
+                if reads_level and not facts.reads(domain).now:
                     self.w.departures[LEVEL_DOMAIN] = None
             through, here, body = binders.loops(self.w, term, self._here(item, state), True)
             for loop in _without_repetitions(term, through):
