@@ -140,8 +140,8 @@ def test_the_cache_learns_what_is_proved_again_and_again(tmp_path: Path) -> None
 LATE = r"""---- MODULE Queue ----
 EXTENDS Integers
 Divides(a, b) == \E k \in Nat : b = a * k
-THEOREM Sum == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(a, b + c) BY DEF Divides
-THEOREM Twin == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(a, b + 1) BY DEF Divides
+THEOREM Chain == \A a, b, c \in Nat : Divides(a, b) /\ Divides(b, c) => Divides(a, c) BY DEF Divides
+THEOREM Twin == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(b, c) BY DEF Divides
 ====
 """
 
