@@ -240,3 +240,9 @@ def share_left() -> float:
     """The share of the budget that remains unless an answer is found; 1 outside a job."""
     coroutine = getcurrent()
     return coroutine.scheduler.share_left() if isinstance(coroutine, _Coroutine) else 1.0
+
+
+def seconds_spent() -> float:
+    """The nominal seconds that the running job has spent; 0 outside a job."""
+    coroutine = getcurrent()
+    return coroutine.scheduler.spent_by(coroutine) / SECOND if isinstance(coroutine, _Coroutine) else 0.0

@@ -136,12 +136,14 @@ class Synthesis:
         proved: Callable[[ProofGraph], bool] = lambda _: False,
         on_round: Callable[[], None] = lambda: None,
         share: float = 0.0,
+        is_late: Callable[[], bool] = lambda: False,
     ) -> ProofGraph | Stop:
         """Return an invariant without a CTI in any instance, or the reason for stopping.
 
         rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
         share   cheap rounds go on until the search has used this share of its budget.
         proved  tries a quick proof of an invariant. If it succeeds, the test instances are skipped.
+        is_late  tells whether to pause before the next round, whatever its number.
         """
         state = self.state
         while True:
@@ -155,6 +157,8 @@ class Synthesis:
                     return graph
                 continue
             self.last = cti
+            if is_late():
+                return Stop.PAUSED
             if self.rounds >= rounds and (self.spent >= share or self.rounds >= _MAX_ROUNDS_FACTOR * rounds):
                 return Stop.PAUSED
             if self._is_spent():

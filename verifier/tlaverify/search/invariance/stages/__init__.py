@@ -26,7 +26,7 @@ from typing import Final, TypeAlias
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import find_trace
-from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
+from tlaverify.search.engine.turns import BudgetSpent, Cost, pause, seconds_spent
 from tlaverify.search.infer.premises.assumptions import lacking, require_instance
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.problem.problem import Problem
@@ -66,6 +66,22 @@ _LONG_SEARCHES: Final = (
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
+_LEARNER_SECONDS: Final = 10.0
+"""If the learner needs more nominal seconds, it may be enumerating clumsy lemmas, so mining gets a turn."""
+
+
+def _learn_or_mine(run: InferenceRun) -> Inference | None:
+    deadline = seconds_spent() + _LEARNER_SECONDS
+
+    def is_late() -> bool:
+        return run.problem.model is not None and seconds_spent() > deadline
+
+    found = _begin_general(run, is_late=is_late)
+    if found is None and is_late():
+        return with_mined_lemmas(run) or _begin_general(run)
+    return found
+
+
 STAGES: Final[tuple[Stage, ...]] = (
     without_lemmas,
     with_mined_lemmas_first,
@@ -73,7 +89,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     by_enumeration,
     _begin_quorums,
     with_own_predicates,
-    _begin_general,
+    _learn_or_mine,
     with_hints,
     with_other_types,
     with_mined_lemmas,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -56,10 +56,18 @@ _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
 
-def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | None:
-    """Start or resume a strategy on each variant of the problem. ``first`` limits it to its first rounds."""
+def take_turn(
+    run: InferenceRun, name: str, first: bool = False, is_late: Callable[[], bool] = lambda: False
+) -> Inference | None:
+    """Start or resume a strategy on each variant of the problem.
+
+    first    limits it to its first rounds.
+    is_late  tells whether to return None now.  Another call resumes the search.
+    """
     strategy = STRATEGIES[name]
     for variant in range(len(run.variants)):
+        if is_late():
+            return None
         key = name, variant
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
@@ -73,7 +81,7 @@ def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | 
                     return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
             if (synthesis := run.syntheses.get(key)) is None:
                 continue
-            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
+            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf, is_late)
             if result is None:
                 continue
             run.syntheses[key] = None
@@ -177,7 +185,10 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesis
 
 
 def search_and_prove(
-    run: InferenceRun, synthesis: Synthesis, rounds: float = math.inf
+    run: InferenceRun,
+    synthesis: Synthesis,
+    rounds: float = math.inf,
+    is_late: Callable[[], bool] = lambda: False,
 ) -> Synthesised | Inconclusive | None:
     """Run the loop, and prove its invariant for the whole system. Returns None if the loop pauses."""
     problem, strategy, state = (
@@ -229,8 +240,8 @@ def search_and_prove(
         elif turn:
             pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
-        graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)
-        if graph is not Stop.PAUSED:
+        graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share, is_late)
+        if graph is not Stop.PAUSED or is_late():
             break
     if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
         return None
