@@ -111,6 +111,9 @@ def test_a_module_without_theorems_can_be_selected_by_name(
     assert check(PASSED.replace("< 4", "< 40"), tmp_path, monkeypatch, "M") == 0
     Path("M.cfg").unlink()
     assert run(["check", "M", "--jobs", "1"]) == 12
+    Path("P.tla").write_text(f"---- MODULE P ----\n{THEOREM}====\n", encoding="utf-8")
+    assert run(["check", "M", "P", "--jobs", "1"]) == 12
+    assert run(["prove", "M", "P", "--jobs", "1"]) == 12
 
 
 def test_a_replaced_assumption_without_small_constants_keeps_the_violation(

@@ -315,8 +315,6 @@ class _Opener:
                     hit = {step.id} if step is not None else set()
                 case IdSelector():
                     hit = matching(selector, outlines, names)
-                    if selector.names_module(file.path.stem):  # without theorems, it may still have a model
-                        self.used.add(selector.text)
             if hit:
                 self.used.add(selector.text)
             ids |= hit

@@ -18,6 +18,7 @@ from tlaverify.check.session import run as session
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import Verdicts, add_cited
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
+from tlaverify.check.session.find_modules import unmatched_diagnostics
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
@@ -71,7 +72,7 @@ def prove(
         console.limit_remarks()
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
-    proofs, files, unmatched = _select(texts, flags, settings, only)
+    proofs, files, unmatched, with_models = _select(texts, flags, settings, only)
     with cached_workers(options, caches) as pool:
         known = None if with_cited and flags.keywords is None else _verdicts(caches)
 
@@ -85,6 +86,7 @@ def prove(
         plain = readers and known is None and not (settings.confirm or settings.fail_fast)
         unchanged = advice.unchanged(opened) if plain and proofs is not None else None
         project = unchanged or opened(_make_finder(None if settings.confirm else caches, pool))
+        project = _accept_selectors(project, with_models)
         project = _with_selection_errors(project, flags.keywords, only, files, unmatched)
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool=pool)
@@ -117,12 +119,15 @@ def prove(
 
 def _select(
     texts: Sequence[str], flags: Flags, settings: Settings, only: str | None
-) -> tuple[list[str] | None, list[Path], tuple[str, ...]]:
-    """The selectors of proofs (None for no proofs), the configurations, and the selectors of nothing."""
+) -> tuple[list[str] | None, list[Path], tuple[str, ...], set[str]]:
+    """The selectors of proofs (None for no proofs), the configurations, and the selectors of nothing.
+
+    The fourth part has the selectors that select a model.
+    """
     modules = [text for text in texts if not is_configuration(text)]
     proofs = None if only == "models" or (texts and not modules) else modules
     if only == "proofs":
-        return proofs, [], tuple(filter(is_configuration, texts))
+        return proofs, [], tuple(filter(is_configuration, texts)), set()
     asked = texts if flags.keywords is None else [*filter(is_configuration, texts)]
     found = (
         selected_models(asked, settings.folders, settings.skip_models)
@@ -131,7 +136,17 @@ def _select(
     )
     files = {os.path.realpath(file): file for own in found.values() for file in own}
     unmatched = tuple(text for text in texts if proofs is None and not found.get(text))
-    return proofs, [*files.values()], unmatched
+    return proofs, [*files.values()], unmatched, {text for text, own in found.items() if own}
+
+
+def _accept_selectors(project: Project, with_models: set[str]) -> Project:
+    """Remove the errors for selectors that match no theorem, but a model."""
+    messages = {error.message for error in unmatched_diagnostics(with_models, ())}
+    return replace(
+        project,
+        diagnostics=tuple(d for d in project.diagnostics if d.message not in messages),
+        unmatched=tuple(text for text in project.unmatched if text not in with_models),
+    )
 
 
 def _exit_code(run: Run, project: Project, models: CheckedModels, strict: bool) -> Exit:
