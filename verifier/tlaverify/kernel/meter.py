@@ -4,6 +4,8 @@ Each part counts its own elementary steps, and the meter converts them into *nom
 a clock, so a budget ends at the same step on every machine.  ``bench/calibration.py`` measures the weights.
 
 The scheduler (``search/engine/turns.py``) sets an alarm on the meter.  Without one, counting has no effect.
+A scheduled job must not charge inside ``work.at_most``: that limit belongs to the thread, so it would also
+apply to the job that runs during a pause.
 """
 
 from __future__ import annotations
@@ -42,7 +44,7 @@ class Operation(IntEnum):
 
 
 class Meter(threading.local):
-    """The work of one thread.
+    """The work of one thread.  A forked worker runs in a new thread, so it does not inherit the alarm.
 
     spent     the units so far.
     alarm     the reading from which ``on_alarm`` is called.
