@@ -41,6 +41,11 @@ class ExplainResult:
     interrupted: bool = False
 
     @property
+    def has_counterexample(self) -> bool:
+        """Whether a step is refuted, or a behaviour violates its theorem."""
+        return any(e.counterexample is not None or (e.claim and e.claim.trace) for e in self.explanations)
+
+    @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
         return self.project.diagnostics
 

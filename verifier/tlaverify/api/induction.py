@@ -18,8 +18,8 @@ from tlaverify.search.inductive.table import CellStatus, InductionTable, Inducti
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
-    Inductiveness.VACUOUS: Exit.INCOMPLETE,
-    Inductiveness.MODEL_NOT_CHECKED: Exit.INCOMPLETE,
+    Inductiveness.FALSE: Exit.FAILED,
+    Inductiveness.NOT_INDUCTIVE: Exit.FAILED,
 }
 
 
@@ -59,7 +59,7 @@ class InductiveResult:
         if any(diagnostic.code == "internal" for diagnostic in self.diagnostics):
             return Exit.INTERNAL
         if self.table is not None:
-            return _EXITS.get(self.table.conclusion, Exit.FAILED)
+            return _EXITS.get(self.table.conclusion, Exit.INCOMPLETE)
         return refusal_exit(self.diagnostics)
 
 

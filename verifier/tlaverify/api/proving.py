@@ -42,6 +42,7 @@ if TYPE_CHECKING:
 
 BUDGET_S: Final = 60.0
 """The nominal seconds of solver work for one theorem or step."""
+_FALSE: Final = OpenLeaf("the theorem is false")
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +73,12 @@ class FoundProof:
     @property
     def proved(self) -> bool:
         return self.confirmed and not self.unproved
+
+    @property
+    def is_refuted(self) -> bool:
+        """Whether the search has shown a fault: a counterexample, or contradictory hypotheses."""
+        is_contradictory = any(d.code == "contradictory" for d in self.diagnostics)
+        return is_contradictory or self.attempt.draft == _FALSE or any(self.attempt.open(self.step).values())
 
     @property
     def text(self) -> str:
@@ -353,7 +360,7 @@ def _add_inference(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
             notes=(behaviour,),
             hints=(f"it {missing}",) if missing.startswith("needs") else (),
         )
-        sketch = SearchResult(OpenLeaf("the theorem is false"))
+        sketch = SearchResult(_FALSE)
         return replace(found, attempt=sketch, diagnostics=(*found.diagnostics, said))
     if not missing.startswith("needs"):
         return found

@@ -16,7 +16,7 @@ from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.verdict import Error, Omitted, Proved, word
+from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, word
 from tlaverify.report.document import Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines
 from tlaverify.report.json_report import OpenStepJson, describe_open_step
@@ -68,9 +68,10 @@ def explain_exit(found: ExplainResult) -> Exit:
     return exit_for(
         found.project,
         interrupted=found.interrupted,
-        failed=bool(found.explanations or found.contradictory or found.vacuous)
-        or any(isinstance(v, Error) for v in verdicts),
-        incomplete=bool(found.conditions) or any(isinstance(v, Omitted) for v in verdicts),
+        failed=bool(found.has_counterexample or found.contradictory or found.vacuous)
+        or any(isinstance(v, Refuted | Error) for v in verdicts),
+        incomplete=bool(found.explanations or found.conditions)
+        or any(isinstance(v, Omitted) for v in verdicts),
         nothing=not verdicts,
     )
 

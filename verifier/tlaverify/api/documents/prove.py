@@ -42,7 +42,7 @@ def prove_exit(result: ProveResult) -> Exit:
     return exit_for(
         result.project,
         interrupted=result.interrupted,
-        failed=not all(proof.confirmed for proof in result.proofs),
+        failed=any(proof.is_refuted for proof in result.proofs),
         incomplete=not all(proof.proved for proof in result.proofs),
         nothing=not result.proofs,
     )

@@ -30,7 +30,10 @@ def try_document(result: TryResult) -> Document:
     numbered = list(enumerate(result.candidates, 1))
     project, proved = _without_repaired_errors(result), [n for n, candidate in numbered if candidate.proved]
     failed = bool(result.step and numbered and not proved)
-    code = exit_for(project, interrupted=result.interrupted, failed=failed, nothing=not numbered)
+    refuted = failed and any(candidate.verdict == "refuted" for candidate in result.candidates)
+    code = exit_for(
+        project, interrupted=result.interrupted, failed=refuted, incomplete=failed, nothing=not numbered
+    )
     steps = [Suggestion(f"apply the diff of candidate {n}, then check the theorem") for n in proved[:1]]
     if failed:
         steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))

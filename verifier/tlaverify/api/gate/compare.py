@@ -57,6 +57,8 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     failing_changes = condense_changes(changes, repair_commands(work), false_modules, not unfinished)
     failures = [*violations, *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
+    if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks
+        code = Exit.FAILED
     outcome = GateOutcome.INTERRUPTED if interrupted else _outcome(changes, violations, unfinished, code)
     return Comparison(work, code, outcome, changes, violations, failures=failures)
 

@@ -86,7 +86,7 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         return UpdatePlan(work, code, None, violations, unfinished)
     return UpdatePlan(
         work,
-        exit=first_of([code, Exit.REGRESSED]),
+        exit=first_of([code, Exit.FAILED if violations else Exit.REGRESSED]),
         refusal=Refusal.FALSE if violations else Refusal.REGRESSED,
         violations=violations,
         unfinished=unfinished,

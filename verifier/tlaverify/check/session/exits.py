@@ -14,14 +14,14 @@ if TYPE_CHECKING:
 
 
 class Exit(IntEnum):
-    """The exit codes of ``verify``; 3, 10, 11 and 12 are the same as for tlapm's ``--strict``."""
+    """The exit codes of ``verify``.  They mean the same in every command."""
 
     PROVED = 0
     USAGE = 2  # also configuration
     INTERNAL = 3
     UNREADABLE = 4  # a module has a syntax or semantic error, or cannot be read
-    FAILED = 10  # an obligation failed or stayed unknown
-    INCOMPLETE = 11  # a proof is omitted or missing, or a theorem is conditional
+    FAILED = 10  # something is violated or refuted, or assumptions are contradictory
+    INCOMPLETE = 11  # not settled: a step is unknown or omitted, or an exploration is unfinished
     NOTHING = 12  # nothing was selected
     REGRESSED = 13  # the ledger
     INTERRUPTED = 130  # Ctrl-C, as shells count it
@@ -58,8 +58,8 @@ def exit_for(
     """The exit code for the results of the selected steps; it is never 0 if nothing was checked.
 
     nothing     whether there was nothing to check.
-    failed      whether a result is false, unknown, or an error.
-    incomplete  whether a proof is missing, or depends on an unproved theorem.
+    failed      whether a result is refuted, or an error.
+    incomplete  whether a proof is unknown or missing, or depends on an unproved theorem.
     internal    whether a defect of this program occurred, apart from those found while reading the modules.
     """
     held = {
@@ -85,8 +85,10 @@ def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
     return exit_for(
         replace(project, diagnostics=run.diagnostics),
         interrupted=run.interrupted,
-        failed=run.contradictory or counts["refuted"] + counts["unknown"] + counts["error"] > 0,
-        incomplete=unconfirmed or counts["omitted"] > 0 or any(t.open for t in run.theorems),
+        failed=run.contradictory or counts["refuted"] + counts["error"] > 0,
+        incomplete=unconfirmed
+        or counts["unknown"] + counts["omitted"] > 0
+        or any(t.open for t in run.theorems),
         nothing=not run.results,
     )
 

@@ -73,8 +73,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         console.text("interrupted: the other steps were not examined")
     elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
-    refuted = any(e.counterexample is not None for e in explained)
-    return final_exit(explain_exit(found), [Exit.FAILED] if refuted else [])
+    return final_exit(explain_exit(found), [Exit.FAILED] if found.has_counterexample else [])
 
 
 command = with_flags(

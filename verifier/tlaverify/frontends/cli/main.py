@@ -49,7 +49,7 @@ app = typer.Typer(
     no_args_is_help=True,
     context_settings={"help_option_names": ["-h", "--help"]},
     cls=GroupedCommands,
-    epilog="Exit codes: 0 passed; 10 violated, refuted or failed; 11 not settled; 12 nothing selected; "
+    epilog="Exit codes: 0 passed; 10 violated or refuted; 11 not settled; 12 nothing selected; "
     "13 differs from the ledger; 2 usage error; 3 internal error; 4 unreadable input; 130 Ctrl-C.",
 )
 _command = partial(app.command, cls=GroupedOptions)

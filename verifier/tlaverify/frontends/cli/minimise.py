@@ -92,7 +92,11 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     left = project.modules[done:]
     console.lines(f"interrupted: {module.name} was not minimised" for module in left)
     code = exit_for(
-        project, interrupted=bool(left), failed=bool(failed or absurd), nothing=not project.obligations
+        project,
+        interrupted=bool(left),
+        failed=bool(absurd),
+        incomplete=bool(failed),
+        nothing=not project.obligations,
     )
     if console.machine:
         body = {

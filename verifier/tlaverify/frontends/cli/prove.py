@@ -155,7 +155,6 @@ def _exit_code(run: Run, project: Project, models: CheckedModels, strict: bool) 
     if proofs is Exit.NOTHING and models.tables and all(d.severity != "error" for d in run.diagnostics):
         proofs = Exit.PROVED
     counts = run.summary().verdicts
-    # A step that the time limit has cut off counts as unknown, which is no reason to say that it failed.
     failed = run.contradictory or counts["refuted"] + counts["error"] > 0
     known = exit_for(project, nothing=False, failed=failed)
     return final_exit(first_of([proofs, *models.codes]), [known, *models.codes])

@@ -100,8 +100,8 @@ def _exit_code(project: Project, tried: Sequence[ObligationTrials], interrupted:
         project,
         interrupted=interrupted,
         internal=any(t.errors for t in asked),
-        failed=any(t.failed or not t.whole for t in asked) or any(t.unreadable for t in tried),
-        incomplete=any(t.omitted for t in tried),
+        incomplete=any(t.failed or not t.whole for t in asked)
+        or any(t.omitted or t.unreadable for t in tried),
         nothing=not tried,
     )
 
