@@ -9,7 +9,7 @@ import pytest
 
 from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
 from tlaverify.search.engine.turns import (
-    PATIENCE,
+    BUDGET,
     BudgetSpent,
     ScheduledJob,
     Scheduler,
@@ -88,7 +88,7 @@ def test_checkpoints_can_be_suspended() -> None:
 def test_searches_without_an_answer_share_the_budget_and_end(budget: float) -> None:
     spent: list[float] = []
     run_all(ScheduledJob(endless(spent), "lemmas"), ScheduledJob(endless(spent), "lemmas"), budget=budget)
-    assert spent == pytest.approx([budget * PATIENCE / 2] * 2, abs=2)
+    assert spent == pytest.approx([budget * BUDGET / 2] * 2, abs=2)
 
 
 def test_many_hopeless_searches_do_not_starve_a_quick_one() -> None:
@@ -98,10 +98,10 @@ def test_many_hopeless_searches_do_not_starve_a_quick_one() -> None:
     assert log == ["quick"]
 
 
-def test_an_answer_renews_the_budget() -> None:
+def test_answered_searches_count_for_the_budget() -> None:
     spent: list[float] = []
     run_all(ScheduledJob(endless(spent), "lemmas"), ScheduledJob(finishing("slow", 30, []), "lemmas"))
-    assert spent == pytest.approx([30 + PATIENCE], abs=3)
+    assert spent == pytest.approx([BUDGET - 30], abs=3)
 
 
 def test_a_job_outside_the_budget_is_never_cut_short() -> None:

@@ -62,7 +62,7 @@ class CheckResult:
 def check(
     module: Module, selector: str = "", *, confirm: bool = False, advise: bool = False, job: Job | None = None
 ) -> CheckResult:
-    """Check the selected proofs, and the theorems that they cite. No cache is used.
+    """Check the selected proofs, and the theorems that they cite.
 
     selector  a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern; "" selects all theorems.
     confirm   whether another solver or encoding proves each obligation again, and the statements of proved
@@ -78,7 +78,7 @@ def check(
     )
     result = CheckResult(Run((), project.diagnostics, interrupted=True), project)
     with job.workers(options) as pool:
-        result = check_project(project, options, pool, _Reporter(job), confirm=confirm)
+        result = check_project(project, options, pool, _Reporter(job), job.caches(options), confirm=confirm)
         if advise:
             hints = *hint_lines(result.run, project, options, pool), *trace_hints(result.run, project.modules)
             result = replace(result, advice=hints)

@@ -72,7 +72,7 @@ def infer(
         hints=tuple(hints),
         configuration=configuration,
     )
-    settings = InferOptions(tuple(job.roots), job.options.budget, max_states)
+    settings = InferOptions(tuple(job.roots), job.options.budget, max_states, cache=job.cache)
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         return infer_question(question, prover, settings, Listener(job.report, job.report), workspace)

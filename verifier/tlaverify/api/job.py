@@ -9,11 +9,14 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
+from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
 from tlaverify.check.session.project import Project, open_files
 from tlaverify.check.session.selectors import IdSelector
 from tlaverify.solvers.schedule.cancel import Cancellation
+from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
@@ -41,6 +44,7 @@ class Job:
     texts        the texts of other modules, in place of their files.
     on_progress  is called in the caller's thread with one line of text at a time.
     token        any thread may cancel it. The call then returns soon, with a partial result.
+    cache        keeps results between calls of ``check``, ``infer`` and ``inductive``.
     """
 
     options: Options = field(default_factory=Options)
@@ -48,6 +52,11 @@ class Job:
     texts: Sequence[ModuleText] = ()
     on_progress: Callable[[str], None] = lambda _: None
     token: Cancellation = field(default_factory=Cancellation)
+    cache: SqliteCache | None = None
+
+    def caches(self, options: Options) -> Caches | None:
+        """Both levels of ``cache``, for a run with these options."""
+        return None if self.cache is None else Caches(self.cache, ModuleCache(self.cache, options))
 
     def report(self, line: str) -> None:
         """Report progress. Raises KeyboardInterrupt if the job is cancelled, which stops a search."""

@@ -33,9 +33,9 @@ class Operation(IntEnum):
     """A step of the evaluator."""
     GROUND_FORMULA = 24_000
     """A formula that is added to a circuit."""
-    SAT_PROPAGATION = 70
+    SAT_PROPAGATION = 100
     """A literal that the SAT solver assigns."""
-    LEARNER_NODE = 25_000
+    LEARNER_NODE = 15_000
     """A node of the learner's search for a clause, or a ground instance of a clause."""
     PROOF_CHARACTER = 7_000
     """A character of a generated proof that is printed, parsed and turned into obligations."""

@@ -19,7 +19,7 @@ from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_printer import Printer
 from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
-from tlaverify.frontends.cli.prove import options_of
+from tlaverify.frontends.cli.prove import caches_of, options_of
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
@@ -72,8 +72,16 @@ def answer_model(
     target, report = proof_file(file, flags), None
     try:
         with Prover(options_of(settings)) as prover, ExitStack() as after_search:
+            caches = caches_of(settings, prover.options, console)
+            if caches is not None:
+                after_search.callback(caches.outcomes.close)
             options = InferOptions(
-                settings.folders.roots, settings.budget, flags.max_states, target, partial=flags.partial
+                settings.folders.roots,
+                settings.budget,
+                flags.max_states,
+                target,
+                partial=flags.partial,
+                cache=caches.outcomes if caches else None,
             )
             result = infer_question(question, prover, options, printer.listener(), workspace)
             after_search.enter_context(reporting())

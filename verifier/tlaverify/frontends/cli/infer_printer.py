@@ -105,4 +105,4 @@ class Printer:
     def _live_table(self) -> Iterator[str]:
         yield from row_lines([(n, self._activities.get(n) or "open") for n in self._names], _NO_WRAPPING)
         if (left := share_left()) < 1:
-            yield f"  {1 - left:.0%} of the budget used since the last verdict"
+            yield f"  {1 - left:.0%} of the budget used"

@@ -21,6 +21,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.mcp.confine import confine, is_below
+from tlaverify.frontends.mcp.memory import CallCache
 from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -32,12 +33,12 @@ _NOTICE_SECONDS: Final = 1.0
 
 
 def serve() -> None:
-    """Read a pickled ``ToolCall``, and write lines of JSON: a string for each progress report, then the
-    document.
+    """Read a pickled ``ToolCall`` with the documents of the cache, and write lines of JSON.
 
+    A string reports progress, a pair is a new entry of the cache, and the last line is the answer.
     Another byte on standard input asks for a partial result.  The end of the input ends all work at once.
     """
-    call: ToolCall = pickle.load(sys.stdin.buffer)
+    call, remembered = pickle.load(sys.stdin.buffer)
     token, replies = api.Cancellation(), os.fdopen(os.dup(1), "w", encoding="utf-8", buffering=1)
     os.dup2(2, 1)
     signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -51,8 +52,9 @@ def serve() -> None:
     # ``threading`` does not count this thread, which holds no lock.  So the workers are still forked.
     _thread.start_new_thread(_watch, (token,))
     send("started")  # the server sends nothing more before this, so the buffer of the input is empty
+    cache = CallCache(remembered, lambda key, text: send([key, text]))
     with rarely_collected():
-        document = _run_call(call, api.Job(on_progress=send, token=token))
+        document = _run_call(call, api.Job(on_progress=send, token=token, cache=cache))
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     send(document.as_object())
 

@@ -16,6 +16,7 @@ from anyio.abc import Process
 from anyio.streams.buffered import BufferedByteReceiveStream
 
 from tlaverify.check.session.exits import Exit
+from tlaverify.frontends.mcp.memory import ServerMemory
 from tlaverify.frontends.mcp.request import ToolCall
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import unanswered_document
@@ -35,10 +36,11 @@ _MAX_LINE: Final = 1 << 30
 Report = Callable[[str], Awaitable[None]]
 
 
-async def run_call(call: ToolCall, seconds: float, report: Report) -> dict[str, Any]:
+async def run_call(call: ToolCall, seconds: float, report: Report, memory: ServerMemory) -> dict[str, Any]:
     """The call's document.  After ``seconds`` of wall time, it is a partial one with the exit code 130.
 
     report  gets each line of progress.
+    memory  has the results of earlier calls, and gets the new ones.
 
     If the calling task is cancelled, the process and its workers are killed.
     """
@@ -46,7 +48,7 @@ async def run_call(call: ToolCall, seconds: float, report: Report) -> dict[str, 
     document: dict[str, Any] | None = None
     try:
         with anyio.move_on_after(seconds + _GRACE_SECONDS) as overdue:
-            document = await _exchange(process, call, seconds, report)
+            document = await _exchange(process, call, seconds, report, memory)
     finally:
         with anyio.CancelScope(shield=True):
             _kill(process)
@@ -60,7 +62,7 @@ async def run_call(call: ToolCall, seconds: float, report: Report) -> dict[str, 
 
 
 async def _exchange(
-    process: Process, call: ToolCall, seconds: float, report: Report
+    process: Process, call: ToolCall, seconds: float, report: Report, memory: ServerMemory
 ) -> dict[str, Any] | None:
     """The other end of ``calls.serve``; None if the process ends without a document."""
     assert process.stdin is not None and process.stdout is not None
@@ -74,11 +76,14 @@ async def _exchange(
 
     async with anyio.create_task_group() as tasks:
         with suppress(anyio.IncompleteRead, anyio.BrokenResourceError):
-            await requests.send(pickle.dumps(call))
+            await requests.send(pickle.dumps((call, memory.documents)))
             message = json.loads(await replies.receive_until(b"\n", _MAX_LINE))
             tasks.start_soon(stop_at_deadline)
-            while isinstance(message, str):
-                await report(message)
+            while isinstance(message, str | list):
+                if isinstance(message, str):
+                    await report(message)
+                else:
+                    memory.keep(*message)
                 message = json.loads(await replies.receive_until(b"\n", _MAX_LINE))
             document = message
         tasks.cancel_scope.cancel()

@@ -19,6 +19,7 @@ from pydantic import Field
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
 from tlaverify.frontends.mcp.answers import for_assistant
+from tlaverify.frontends.mcp.memory import ServerMemory
 from tlaverify.frontends.mcp.process import run_call
 from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.report.document import unanswered_document
@@ -50,6 +51,7 @@ class _Tools:
     def __init__(self, folders: Sequence[ServedFolder], jobs: int | None) -> None:
         self._folders, self._jobs = tuple(folders), jobs
         self._running = anyio.Semaphore(_MAX_CALLS)
+        self._memory = ServerMemory()
 
     async def check(
         self,
@@ -225,7 +227,7 @@ class _Tools:
         with anyio.CancelScope(deadline=deadline) as waiting:
             async with self._running:
                 waiting.deadline = math.inf
-                document = await run_call(call, deadline - anyio.current_time(), report)
+                document = await run_call(call, deadline - anyio.current_time(), report, self._memory)
         document = for_assistant(document, call, verbose)
         content = TextContent(type="text", text=json.dumps(document, separators=(",", ":")))
         return CallToolResult(

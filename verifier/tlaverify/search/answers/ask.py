@@ -39,17 +39,20 @@ from tlaverify.search.infer.premises.model_assumptions import (
     excluding,
     holds_in_model,
     model_assumptions,
+    switches,
 )
 from tlaverify.search.infer.problem.additions import Additions, open_module, with_assumptions
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
 from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.certify.helpers import is_large
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import partial_proof
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
@@ -60,6 +63,7 @@ class InvariantSearch:
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
     roots, proof_file, partial  as in ``run.InferOptions``.
+    cache                       likewise.
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
@@ -76,6 +80,7 @@ class InvariantSearch:
     status: Callable[[str], None]
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
     partial: bool = False
+    cache: SqliteCache | None = None
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -88,7 +93,7 @@ class InvariantSearch:
             path=self.proof_file or own.with_name(f"{own.stem}Inductive.tla"),
             roots=roots,
             workspace=self.workspace,
-            obligations=Checker(self.prover),
+            obligations=Checker(self.prover, self.cache),
             on_result=lambda _: self.status(f"obligations checked: {next(numbers)}"),
         )
         for module in self.subject.program.modules.values() if self.proof_file else ():
@@ -234,6 +239,9 @@ class InvariantSearch:
             return ()
         checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
         stated = tuple(model_assumptions(system, checked))
+        if is_large(system):
+            # A goal that needs a switch would start anew, and share no lemma.  The others' proofs drop it.
+            stated += tuple(f for f in switches(system) if f not in system.assumed)
         system, additions = self._opened(stated)
         assert isinstance(system, SystemWithExamples)
         self._typing = typed(system, self.question.typing, additions, partial=True)

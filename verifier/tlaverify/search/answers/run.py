@@ -48,29 +48,40 @@ from tlaverify.models.modelcheck.results import (
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.opening import open_exploration
+from tlaverify.search.answers.pacing import PacedExploration
 from tlaverify.search.answers.subject import Question, Subject, read_subject
-from tlaverify.search.engine.turns import BudgetSpent, Cost, ScheduledJob, Scheduler, at_most, pause
+from tlaverify.search.engine.turns import (
+    BudgetSpent,
+    Cost,
+    ScheduledJob,
+    Scheduler,
+    at_most,
+    pause,
+    seconds_spent,
+)
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.ask import InvariantSearch
+    from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _STATES_BEFORE_PROOFS: Final = 5_000
 """Exploring this many states takes about as long as a proof without lemmas."""
 _STATES_BEFORE_NAMED_PROOFS: Final = 500
 """The same if only named invariants are asked for."""
-_GROWTH: Final = 4
-"""While proofs are open, the exploration multiplies its limit by this.
-
-Each step ends with a liveness check.
-"""
+_FIRST_SECONDS: Final = 1.5
+"""If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 10.0
 """For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
+_RUN_SECONDS: Final = 85.0
+"""If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
+_NAMED_BUDGET: Final = 3
+"""A search for one named property gets this many budgets, because no other answer waits for it."""
 _LATE_WEIGHT: Final = 3
-"""After that, it gets a third of the time of an invariant's search.  So does a temporal property."""
+"""A temporal property gets a third of the time of an invariant's search."""
 _PROPERTY_DELAY: Final = 20.0
 """A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
-_STATES_AFTER_PROOFS: Final = 120_000
-"""The states to explore at any cost.  If all checks are proved, further states are explored only if cheap."""
+_UNREDUCED_STATES: Final = 120_000
+"""The states in which to look for a violation that SYMMETRY or VIEW hides, if a search suggests one."""
 _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
 _EVIDENCE_STATES: Final = 3_000
@@ -104,11 +115,13 @@ class InferOptions:
     """How to answer a question.
 
     roots       the folders in which to find modules, after that of the specification.
-    budget      multiplies the work that the searches may do without an answer; the prover has its own budget.
-    max_states  the number of states after which only random walks follow.
+    budget      multiplies the work that the searches may do; the prover has its own budget.
+    max_states  the number of states after which only random walks follow.  With the default, the budget may
+                end the exploration sooner.
     prove       whether to search for proofs, or only to explore the model.
     partial     whether an attempt that fails gets the text of its unfinished proof.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
+    cache       keeps the results of obligations, so that a later run does not prove them again.
     """
 
     roots: tuple[Path, ...] = ()
@@ -117,6 +130,7 @@ class InferOptions:
     proof_file: Path | None = None
     prove: bool = True
     partial: bool = False
+    cache: SqliteCache | None = None
 
 
 def answer_question(
@@ -205,6 +219,7 @@ class _Session:
         )
 
     def _run(self) -> None:
+        began = seconds_spent()
         self._warn(self._subject.warnings)
         self._open_model()
         if self._problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
@@ -213,18 +228,29 @@ class _Session:
         only_named = self._question.properties and len(invariants) == len(self._checks)
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
-        if not only_named:  # an early proof must not shorten the search for errors, however large the states
-            self._explore(_STATES_AFTER_PROOFS)
+        self._explore(self._options.max_states, _EAGER_SECONDS)  # an early proof must not hide an error
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
-            if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
-                self._exploration.explore_unreduced(min(_STATES_AFTER_PROOFS, self._options.max_states))
-            self._exploration.finish(self._options.max_states, self._proofs)
+            self._finish_exploration(self._exploration, seconds_spent() - began)
         for check in self._checks:
             self._check_small(check)
         if self._proofs:
             self._check_vacuity()
+
+    def _finish_exploration(self, exploration: Exploration, spent: float) -> None:
+        """Explore for the checks that no proof covers, with what the searches have left of the budget."""
+        options, paced = self._options, self._paced
+        limit = options.max_states
+        if limit == MAX_STATES and options.prove:
+            uncovered = (c for c in self._checks if c not in self._proofs or self._proofs[c].gap)
+            if any(self._finding(check).status is not Status.VIOLATED for check in uncovered):
+                paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
+            limit = paced.limit
+            self._warn(paced.notes())
+        if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
+            exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
+        exploration.finish(limit, self._proofs)
 
     def _open_model(self) -> None:
         listener = ExplorationListener(
@@ -252,9 +278,14 @@ class _Session:
             and not self._exploration.proof(DEADLOCK, ()).gap
         )
 
-    def _explore(self, states: int) -> None:
+    @cached_property
+    def _paced(self) -> PacedExploration:
+        assert self._exploration is not None
+        return PacedExploration(self._exploration, self._options.max_states)
+
+    def _explore(self, states: int, seconds: float) -> None:
         if self._exploration is not None:
-            self._exploration.explore(min(states, self._options.max_states))
+            self._paced.explore(states, seconds)
 
     def _finding(self, check: Check) -> Finding:
         if check in self._small:
@@ -290,6 +321,7 @@ class _Session:
             status=listener.status,
             explored=self._explored_states,
             partial=options.partial,
+            cache=options.cache,
         )
 
     def _explored_states(self) -> list[dict[Symbol, Value]] | None:
@@ -304,20 +336,16 @@ class _Session:
     def _solve(self, checks: Sequence[Check], first_states: int) -> None:
         """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
         checks = checks if self._options.prove else ()
-        scheduler = Scheduler(self._options.budget)
+        budgets = _NAMED_BUDGET if len(self._question.properties) == 1 else 1
+        scheduler = Scheduler(budgets * self._options.budget)
 
-        def explore() -> bool:
-            states = first_states
-            self._explore(states)
+        def explore() -> None:
+            self._explore(first_states, _FIRST_SECONDS)
             pause(Cost.WRITTEN)  # proofs without lemmas go first
-            while scheduler.searching and states < self._options.max_states:
-                states *= _GROWTH
-                self._explore(states)
-            return False
+            self._explore(self._options.max_states, _EAGER_SECONDS)
 
         def rank(seconds: float) -> float:
-            eager = min(seconds, _EAGER_SECONDS)
-            return eager / max(1, len(checks)) + _LATE_WEIGHT * (seconds - eager)
+            return seconds / max(1, len(checks))
 
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
@@ -339,14 +367,15 @@ class _Session:
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
 
-        def run() -> bool:
+        def run() -> None:
             nonlocal known
             while True:
                 known = self._finding(check).violation
                 if known is not None and not self._needs_explanation(known):
-                    return True
+                    return
                 with suppress(_Refuted):
-                    return self._record(check, self._attempt(check, progress))
+                    self._record(check, self._attempt(check, progress))
+                    return
 
         def rank(seconds: float) -> float:
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
@@ -391,8 +420,8 @@ class _Session:
             self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
         return self._search.attempt(check.name, check.formula, budget, true_in_model, progress)
 
-    def _record(self, check: Check, attempt: ProofAttempt) -> bool:
-        """Keep the result of a search.  Returns whether it settles the check."""
+    def _record(self, check: Check, attempt: ProofAttempt) -> None:
+        """Keep the result of a search."""
         if attempt.violation is not None and self._is_about_other_behaviours(check):
             attempt = ProofAttempt(interrupted=attempt.interrupted)
         if attempt.proved:
@@ -408,7 +437,6 @@ class _Session:
             self._warn(self._search.warnings(attempt))
         if attempt.interrupted:
             raise KeyboardInterrupt
-        return attempt.proved or attempt.violation is not None
 
     def _is_unconstrained(self, check: Check) -> bool:
         """Whether an invariant reads a variable that a stuttering step may change.  No lemma helps then."""

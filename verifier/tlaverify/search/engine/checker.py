@@ -7,13 +7,16 @@ from math import inf
 from typing import Final
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.kernel.meter import METER, checkpoint
+from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.module_cache import TrialCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.run import nominal_microseconds
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _QUICK_BATCH: Final = 32
 _LONG_BATCH: Final = 4
@@ -24,9 +27,13 @@ They must not depend on the number of workers, or the order of the turns would.
 
 
 class Checker:
-    """Remembers the results of a prover by the digests of the obligations."""
+    """Remembers the results of a prover by the digests of the obligations.
 
-    def __init__(self, prover: Prover) -> None:
+    cache  keeps the results for later runs.
+    """
+
+    def __init__(self, prover: Prover, cache: SqliteCache | None = None) -> None:
+        self._stored: Final = None if cache is None else TrialCache(cache)
         self.prover: Final = prover
         self._proofs: Final[dict[str, Result]] = {}
         self._results: Final[dict[tuple[str, Options], Result]] = {}
@@ -65,10 +72,9 @@ class Checker:
                 new.append(index)
             else:
                 yield index, result
-        token = self.prover.pool.token
         for batch in _batches(new, options):
             failed = False
-            for number, result in self.prover.results([Goal(obligations[i], token) for i in batch], options):
+            for number, result in self._ask([obligations[i] for i in batch], options):
                 if result.verdict != Unknown(CANCELLED):
                     self.remember(obligations[batch[number]], options, result)
                 failed |= not result.proved
@@ -76,6 +82,23 @@ class Checker:
             # Only failures take long.  A proof that is not paused keeps its lemmas' names and can share them.
             if failed and options.portfolio != "first":
                 checkpoint()
+
+    def _ask(self, obligations: Sequence[Obligation], options: Options) -> Iterator[tuple[int, Result]]:
+        """Ask the cache, and then the solvers."""
+        new, saved = [], 0
+        for index, obligation in enumerate(obligations):
+            if self._stored is not None and (result := self._stored.find(obligation, options)):
+                saved += nominal_microseconds(result)
+                yield index, result
+            else:
+                new.append(index)
+        goals = [Goal(obligations[index], self.prover.pool.token) for index in new]
+        for number, result in self.prover.results(goals, options) if goals else ():
+            if self._stored is not None:
+                self._stored.keep(goals[number].obligation, options, result)
+            yield new[number], result
+        if saved:  # the cache saves time but no budget, so that it does not change the turns
+            charge(Operation.SOLVER_MICROSECOND, saved)
 
     def check(
         self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True

@@ -22,14 +22,14 @@ from greenlet import getcurrent, greenlet
 
 from tlaverify.kernel.meter import METER, SECOND
 
-PATIENCE: Final = 100.0
-"""The nominal seconds for which searches go on after the last answer, at budget 1."""
+BUDGET: Final = 70.0
+"""The nominal seconds for all searches of a model, at budget 1.  With the exploration, a run has 90."""
 _TURN: Final = 3 * SECOND // 2
 """Most proofs without lemmas fit into one turn.  A proof that is not interrupted can share its lemmas."""
 _GRACE: Final = SECOND // 10
 """A job that must reach a checkpoint for the sake of another job is looked at again after this much work."""
-_LEAST_SHARE: Final = 0.1
-"""Each search gets this share of the patience, however many others there are."""
+_LEAST_SHARE: Final = 0.125
+"""Each search gets this share of the budget, however many others there are."""
 
 
 class Cost(IntEnum):
@@ -55,7 +55,7 @@ class BudgetSpent(BaseException):
 class ScheduledJob:
     """Work for the scheduler.
 
-    run        does the work, and returns whether it has found an answer.
+    run        does the work.
     shares     jobs with the same value share objects, so they alternate only at checkpoints.
     rank       maps the nominal seconds that the job has spent to its rank.
     budgeted   whether the job's work counts for the budget.  If not, the job must end by itself.
@@ -63,7 +63,7 @@ class ScheduledJob:
                job.
     """
 
-    run: Callable[[], bool]
+    run: Callable[[], object]
     shares: Hashable
     rank: Callable[[float], float] = lambda seconds: seconds
     budgeted: bool = True
@@ -96,15 +96,15 @@ class _Coroutine(greenlet):
 class Scheduler:
     """Runs jobs until all have ended.  A job may add further jobs.
 
-    budget  multiplies PATIENCE.
+    budget  multiplies BUDGET.
     """
 
     def __init__(self, budget: float = 1.0) -> None:
         self.home: Final = getcurrent()
-        self._patience: Final = budget * PATIENCE * SECOND
+        self._budget: Final = budget * BUDGET * SECOND
         self._jobs: Final[list[_Coroutine]] = []
         self._tickets: Final = count()
-        self._since_answer = 0
+        self._spent = 0
         self._turn_began = 0
         self._unblocking = False
 
@@ -134,9 +134,9 @@ class Scheduler:
 
     def _is_entitled(self, coroutine: _Coroutine) -> bool:
         """Whether the budget allows the job another turn."""
-        if not coroutine.job.budgeted or self._since_answer < self._patience:
+        if not coroutine.job.budgeted or self._spent < self._budget:
             return True
-        return coroutine.spent < _LEAST_SHARE * self._patience
+        return coroutine.spent < _LEAST_SHARE * self._budget
 
     def _is_spent(self) -> bool:
         return self.searching and not any(self._is_entitled(c) for c in self._jobs if c.job.budgeted)
@@ -161,17 +161,15 @@ class Scheduler:
         self._turn_began = METER.spent
         METER.alarm = METER.spent + (0 if self._unblocking else _TURN)
         chosen.blocking = False
-        answered = chosen.switch()
+        chosen.switch()
         METER.alarm = inf
         used = METER.spent - self._turn_began
         chosen.spent += used
         chosen.queued = next(self._tickets)
         if chosen.job.budgeted:
-            self._since_answer += used
+            self._spent += used
         if chosen.dead:
             self._jobs.remove(chosen)
-            if answered:
-                self._since_answer = 0
 
     def _on_alarm(self, at_checkpoint: bool) -> None:
         """The turn is over.  Between checkpoints it goes on a little, in the hope of reaching one."""
@@ -193,7 +191,7 @@ class Scheduler:
                 raise BudgetSpent
 
     def share_left(self) -> float:
-        return max(0.0, 1 - (self._since_answer + METER.spent - self._turn_began) / self._patience)
+        return max(0.0, 1 - (self._spent + METER.spent - self._turn_began) / self._budget)
 
     def spent_by(self, coroutine: _Coroutine) -> int:
         """The work of the running job, including this turn."""
@@ -237,12 +235,14 @@ def without_checkpoints() -> Iterator[None]:
 
 
 def share_left() -> float:
-    """The share of the budget that remains unless an answer is found; 1 outside a job."""
+    """The share of the budget that remains; 1 outside a job."""
     coroutine = getcurrent()
     return coroutine.scheduler.share_left() if isinstance(coroutine, _Coroutine) else 1.0
 
 
 def seconds_spent() -> float:
-    """The nominal seconds that the running job has spent; 0 outside a job."""
+    """The nominal seconds that the running job has spent; outside a job, those of the whole thread."""
     coroutine = getcurrent()
-    return coroutine.scheduler.spent_by(coroutine) / SECOND if isinstance(coroutine, _Coroutine) else 0.0
+    return (
+        coroutine.scheduler.spent_by(coroutine) if isinstance(coroutine, _Coroutine) else METER.spent
+    ) / SECOND

@@ -13,9 +13,10 @@ import hashlib
 import json
 import os
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
@@ -246,19 +247,70 @@ class ModuleCache:
         return self._read[key]
 
     def _run_identity(self) -> str:
-        """The identity of program, solvers and options; "" if it cannot be determined."""
         if self._identity is None:
-            try:
-                program, options = program_identity(), options_identity(self._options)
-            except (OSError, ValueError):  # invalid options: the run will report them
-                program = options = ""
-            self._identity = f"{program} {options}" if program and options else ""
+            self._identity = _identity_of(self._options)
         return self._identity
 
     def _state(self, path: Path) -> str:
         if path not in self._states:
             self._states[path] = state_of(path)
         return self._states[path]
+
+
+class TrialCache:
+    """The results of the obligations that searches generate, by digest.
+
+    A search may ask one obligation with several budgets.  A proof serves its own budget and all larger ones;
+    a failure serves only its own.  So a repeated search gets the same answers, and takes the same path.
+    """
+
+    def __init__(self, cache: SqliteCache) -> None:
+        self._cache: Final = cache
+        self._identities: Final[dict[Options, str]] = {}
+
+    def find(self, obligation: Obligation, options: Options) -> Result | None:
+        """The stored result, with the attempts and the work that it took; None if there is none."""
+        key = self._key(obligation, options)
+        with suppress(ValueError, TypeError):
+            for budget, verdict, attempts, work in self._entries(key):
+                result = _result_from(obligation, verdict, key)
+                if result is None or budget > options.budget:
+                    continue
+                if result.proved or budget == options.budget:
+                    return replace(result, attempts=unpack_attempts(attempts), work=float(work))
+        return None
+
+    def keep(self, obligation: Obligation, options: Options, result: Result) -> None:
+        """Store the result if another run would reach it too."""
+        if result.attempts and is_reproducible(result) and (key := self._key(obligation, options)):
+            verdict = _plain_verdict(obligation, result, key)
+            entry = [options.budget, verdict, pack_attempts(result.attempts), result.work]
+            self._cache.put_document(key, json.dumps([*self._entries(key), entry]))
+
+    def _entries(self, key: str) -> list[Any]:
+        try:
+            return list(json.loads(self._cache.get_document(key) or "[]")) if key else []
+        except (ValueError, TypeError):
+            return []
+
+    def _key(self, obligation: Obligation, options: Options) -> str:
+        """Empty if the cache must not be used.  The digest does not cover OMITTED and refusals."""
+        if options.recheck or obligation.omitted or obligation.refused:
+            return ""
+        options = replace(options, budget=1.0)
+        if options not in self._identities:
+            self._identities[options] = _identity_of(options)
+        identity = self._identities[options]
+        return f"trial {_hash([identity, obligation_digest(obligation)])}" if identity else ""
+
+
+def _identity_of(options: Options) -> str:
+    """The identity of program, solvers and options; "" if it cannot be determined."""
+    try:
+        program, settings = program_identity(), options_identity(options)
+    except (OSError, ValueError):  # invalid options: the run will report them
+        return ""
+    return f"{program} {settings}" if program and settings else ""
 
 
 def _seconds_key(path: Path) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from typing import cast
+from typing import Final, cast
 
 from tlaverify.kernel.garbage import settled
 from tlaverify.kernel.meter import Operation, charge
@@ -23,8 +23,11 @@ from tlaverify.solvers.schedule.workers import Workers
 
 _MICROSECONDS_PER_ATTEMPT = 10_000
 """``Result.work`` leaves out the fixed cost of an attempt: messages, and a new solver context."""
-_MAX_SECONDS = 5.0
-"""``Result.work`` overrates a query that is abandoned because its text becomes too long."""
+_SECONDS_PER_WORK = 1.6
+"""``Result.work`` underrates the encoder, which takes half of the time of the short queries of a search."""
+_MAX_WORK: Final = 0.8
+_MAX_WORK_PER_ANSWER: Final = 0.25
+"""``Result.work`` overrates very long texts, so it counts only up to the sum of these."""
 
 
 def run(
@@ -89,7 +92,7 @@ def run(
             outcomes[index] = result_for(obligation, verdict or Unknown(reason))
     kept = tuple(r for r in outcomes if r is not None)
     if not interrupted:
-        charge(Operation.SOLVER_MICROSECOND, sum(map(_microseconds, kept)))
+        charge(Operation.SOLVER_MICROSECOND, sum(map(nominal_microseconds, kept)))
     return RunResult(kept, interrupted, stopped, clock(), restarts)
 
 
@@ -133,7 +136,7 @@ def results(
     try:
         own = None if plan == pool.plan else plan
         for number, result in _results(goals, pool.workers(), own, lambda: time.perf_counter() - started):
-            work += _microseconds(result)
+            work += nominal_microseconds(result)
             yield number, result
         finished = True
     finally:
@@ -142,9 +145,11 @@ def results(
     charge(Operation.SOLVER_MICROSECOND, work)  # only now are the workers free for another search
 
 
-def _microseconds(result: Result) -> int:
+def nominal_microseconds(result: Result) -> int:
     """The nominal work of the encoder and the solvers."""
-    return round(1e6 * min(result.work, _MAX_SECONDS)) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
+    answers = sum(attempt.outcome is not None for attempt in result.attempts)
+    work = min(result.work, _MAX_WORK + _MAX_WORK_PER_ANSWER * answers)
+    return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
 def _results(

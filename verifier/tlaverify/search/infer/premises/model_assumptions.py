@@ -89,6 +89,11 @@ def choices(system: TransitionSystem, others: Mapping[Symbol, Value] | None = No
     return out
 
 
+def switches(system: TransitionSystem) -> list[Term]:
+    """The ``choices`` of Booleans.  A string is more often a name than a mode."""
+    return [choice for choice in choices(system) if not any(isinstance(t, Str) for t in subterms(choice))]
+
+
 def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
     """Assumptions that are true of the model's constants and false of ``others``. None bounds a size.
 

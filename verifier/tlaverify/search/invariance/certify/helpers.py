@@ -40,6 +40,8 @@ from tlaverify.search.infer.problem.fresh_names import unused_name
 
 _MAX_NODES: Final = 700
 """An action or an invariant that has more nodes when it is written out is slow to encode and to solve."""
+_SMALL_NODES: Final = 400
+"""A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
 _MAX_REMAINDER: Final = 0.9
 """A helper becomes a symbol only if that shrinks a large formula to this share of its size."""
 
@@ -54,6 +56,11 @@ class Helpers(Enum):
     HIDDEN = auto()
     """It knows nothing about the large ones, the computed sets and the constant operators."""
     EXPANDED = auto()
+
+
+def is_large(system: TransitionSystem) -> bool:
+    """Whether a circuit or a query for the whole next-state relation takes seconds."""
+    return written_size(system.next, system.own, ()) > _SMALL_NODES
 
 
 @lru_cache(maxsize=16)

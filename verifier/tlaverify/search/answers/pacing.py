@@ -1,0 +1,62 @@
+"""Explore a model for a given amount of work.  The cost of a state varies a thousandfold between models."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.search.engine.turns import seconds_spent
+
+_FIRST_STATES: Final = 500
+_MAX_GROWTH: Final = 4.0
+_MIN_GROWTH: Final = 1.3
+"""The factors by which a step raises the limit.  Each step repeats the liveness check."""
+
+
+class PacedExploration:
+    """Raises the limit of an exploration in steps, which it chooses by the cost of the states so far.
+
+    limit  the number of states that have been asked for.
+    spent  the nominal seconds that they took.
+    """
+
+    def __init__(self, exploration: Exploration, max_states: int) -> None:
+        self._exploration, self._max_states = exploration, max_states
+        self.limit = 0
+        self.spent = 0.0
+
+    def step(self, states: int, seconds: float = inf) -> bool:
+        """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
+        states = min(states, self._max_states)
+        growth = min(_MAX_GROWTH, seconds / self.spent) if self.spent else _MAX_GROWTH
+        if self.limit >= states or growth < _MIN_GROWTH:
+            return False
+        self.limit = min(states, max(_FIRST_STATES, int(growth * self.limit)))
+        began = seconds_spent()
+        self._exploration.explore(self.limit)
+        self.spent += seconds_spent() - began
+        if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
+            self.limit = self._max_states
+        return True
+
+    def explore(self, states: int, seconds: float = inf) -> None:
+        """Take all steps up to these limits."""
+        while self.step(states, seconds):
+            pass
+
+    def notes(self) -> tuple[Diagnostic, ...]:
+        """A note if the work has ended the exploration before the limit on states did."""
+        if self.limit >= self._max_states or not self._is_unfinished():
+            return ()
+        name, extent = self._exploration.model.name, self._exploration.coverage.extent
+        message = f"only {extent} of the model in {name} were explored"
+        hint = (
+            "verify check explores further, and would also find a failed Assert or an undefined value there"
+        )
+        return (Diagnostic("weak-check", message, severity="note", hints=(hint,)),)
+
+    def _is_unfinished(self) -> bool:
+        checker = self._exploration.checker
+        return checker is not None and checker.needs_states
