@@ -363,7 +363,7 @@ def test_a_cancelled_call_returns_the_cells_so_far_and_writes_no_file(tmp_path: 
     found = inductive_document(result, []).as_object()
     jsonschema.Draft202012Validator(SCHEMA).validate(found)
     assert not result.holds and found["exit"] == 130 and len(cells(found)) - len(open_cells(found)) == 3
-    assert {cells(found)[key]["reason"] for key in open_cells(found)} == {"interrupted"}
+    assert {cells(found)[key]["reason"] for key in open_cells(found)} == {"not reached"}
     assert len(found["not_checked"]) == len(open_cells(found))
     assert sorted(tmp_path.rglob("*")) == before
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
@@ -14,7 +14,7 @@ from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
-from tlaverify.search.inductive.table import CellStatus, InductionTable, Inductiveness
+from tlaverify.search.inductive.table import CellStatus, InductionTable, Inductiveness, LiveCells
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
@@ -74,6 +74,7 @@ def inductive(
     max_states: int | None = None,
     cache: Path | None = None,
     proof_file: Path | None = None,
+    on_cells: Callable[[LiveCells], None] = lambda _: None,
     job: Job | None = None,
 ) -> InductiveResult:
     """Check whether the conjunction of the invariants and the lemmas is inductive.
@@ -83,6 +84,7 @@ def inductive(
     cache       a folder for results. A later call then asks only the cells that a change affects. Without
                 this folder, no file is written.
     proof_file  the path that gives the proof module, ``table.proof``, its name. The file is not written.
+    on_cells    is called with the unfinished table whenever a query has ended.
 
     The other arguments are those of ``verify inductive``.
     """
@@ -99,13 +101,17 @@ def inductive(
         configuration=configuration,
         lemmas=formulas,
     )
-    caches, problems = (None, ()) if cache is None else open_caches(cache, job.options)
+    caches, problems = (job.caches(job.options), ()) if cache is None else open_caches(cache, job.options)
     warnings = tuple(
         Diagnostic("cache", text.removeprefix("cache: "), severity="warning") for text in problems
     )
 
     options = InductiveOptions(
-        roots=tuple(job.roots), max_states=max_states, proof_file=proof_file, cache=None, status=job.report
+        roots=tuple(job.roots),
+        max_states=max_states,
+        proof_file=proof_file,
+        status=job.report,
+        on_cells=on_cells,
     )
     if caches is not None:
         options = options if job.options.recheck else replace(options, cache=caches.modules)

@@ -23,8 +23,9 @@ from tlaverify.frontends.cli.reports import write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting, stopped_by_limits
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.report.document import Document, to_json
-from tlaverify.report.inductive.text import next_step_lines, table_text
+from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
 from tlaverify.search.inductive.earlier_proof import lost_claim
+from tlaverify.search.inductive.table import LiveCells
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.inductive_flags import InductiveFlags
@@ -38,7 +39,12 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     settings = read_settings(flags.settings())
     file, target = _checked_files(selectors, flags, settings)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
-    job = Job(options_of(settings), settings.folders.roots, on_progress=console.status)
+    cells: LiveCells = {}
+    job = Job(
+        options_of(settings),
+        settings.folders.roots,
+        on_progress=lambda line: console.status(line, live_lines(cells)),
+    )
     try:
         with stopped_by_limits(), usage_problems():
             result = inductive(
@@ -51,6 +57,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
                 max_states=flags.max_states,
                 cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
                 proof_file=target,
+                on_cells=cells.update,
                 job=job,
             )
     finally:

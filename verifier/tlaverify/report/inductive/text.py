@@ -7,10 +7,19 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.report.inductive import words
-from tlaverify.search.inductive.table import Cell, CellStatus, ConjunctRow, InductionTable
+from tlaverify.search.inductive.table import (
+    NOT_REACHED,
+    Cell,
+    CellStatus,
+    ConjunctRow,
+    InductionTable,
+    LiveCells,
+)
 
 _WORDS: Final = {CellStatus.PROVED: "ok", CellStatus.COUNTEREXAMPLE: "CTI", CellStatus.UNKNOWN: "?"}
 _LEGEND: Final = "ok: proved   CTI: counterexample to induction   ?: unknown"
+_NOT_REACHED: Final = "-"
+_MARKS: Final = {CellStatus.PROVED: ".", CellStatus.COUNTEREXAMPLE: "X", CellStatus.UNKNOWN: "?", None: "-"}
 _FALSE: Final = " (false)"
 _MAX_DETAILS: Final = 3
 """The number of traces and open cells that are printed in full, unless all are wanted."""
@@ -67,15 +76,27 @@ def grid_lines(table: InductionTable, rows: Sequence[ConjunctRow], width: int) -
     for block in blocks:
         yield " " * left + "".join(heads[i].rjust(sizes[i]) for i in block)
         for label, row in zip(labels, rows, strict=True):
-            yield f"  {label}".ljust(left) + "".join(
-                _WORDS[row.cells[i].status].rjust(sizes[i]) for i in block
-            )
+            yield f"  {label}".ljust(left) + "".join(_word(row.cells[i]).rjust(sizes[i]) for i in block)
         if numbered:
             names = "  ".join(f"{i}={table.columns[i].name}" for i in block if i)
             yield from ("", *textwrap.wrap(names, width, initial_indent="  ", subsequent_indent="  "))
         yield ""
     if any(_is_open(cell) for row in rows for cell in row.cells):
-        yield from (*textwrap.wrap(_LEGEND, width, initial_indent="  ", subsequent_indent="  "), "")
+        legend = f"{_LEGEND}   {_NOT_REACHED}: not reached" if table.interrupted else _LEGEND
+        yield from (*textwrap.wrap(legend, width, initial_indent="  ", subsequent_indent="  "), "")
+
+
+def live_lines(cells: LiveCells) -> Iterator[str]:
+    """An unfinished table, with one character for each cell."""
+    left = max(map(len, cells), default=0)
+    for name, row in cells.items():
+        yield f"  {name:{left}}  {''.join(_MARKS[status] for status in row)}"
+    if cells:
+        yield "  . proved   X counterexample   ? open   - not reached"
+
+
+def _word(cell: Cell) -> str:
+    return _NOT_REACHED if cell.reason == NOT_REACHED else _WORDS[cell.status]
 
 
 def _is_open(cell: Cell) -> bool:

@@ -13,7 +13,14 @@ from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.report.answers.answer_text import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.inductive.lemmas import split_lemma
-from tlaverify.search.inductive.table import UNREADABLE, Cell, CellStatus, InductionTable, Inductiveness
+from tlaverify.search.inductive.table import (
+    NOT_REACHED,
+    UNREADABLE,
+    Cell,
+    CellStatus,
+    InductionTable,
+    Inductiveness,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +45,11 @@ def summary(table: InductionTable) -> str:
     parts = [f"{proved} of {proved + refuted + unknown} cells proved"]
     if refuted:
         parts.append(f"{refuted} with a counterexample")
-    if unknown:
-        parts.append(f"{unknown} unknown")
+    untried = sum(cell.reason == NOT_REACHED for cell in table.cells(CellStatus.UNKNOWN))
+    if unknown > untried:
+        parts.append(f"{unknown - untried} unknown")
+    if untried:
+        parts.append(f"{untried} {NOT_REACHED}")
     conclusion = {
         Inductiveness.INDUCTIVE: "the invariant is inductive for constants of every size",
         Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",

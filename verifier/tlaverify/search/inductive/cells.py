@@ -1,8 +1,11 @@
-"""Decide the cells of a table. Each cell tries ever more costly plans, and all cells advance in rounds."""
+"""Decide the cells of a table. Each cell tries ever more costly plans, and all cells advance in rounds.
+
+A large table begins with the plain proof: one query for each column.  Only the columns that fail are split.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
@@ -11,11 +14,15 @@ from tlaverify.kernel.term import Term
 from tlaverify.search.inductive.checker import CellChecker, CellEffort
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
-from tlaverify.search.inductive.proof import CellKey, CellPlan, columns_of, plan_of
+from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.finite_sets import is_about_sizes, other_facts, with_first_facts
+from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
+from tlaverify.search.invariance.certify.library_facts import triggered_facts
 from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
 
+_FEW_CELLS: Final = 36
+"""So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
 _MAX_PROOF_SEARCHES: Final = 4
 """``verify prove`` searches for proofs only if no more cells than this are unknown."""
 
@@ -41,8 +48,9 @@ def _without_repetitions(attempts: _Attempts) -> _Attempts:
 class CellSolver:
     """Fills one table. The attributes are valid at any time, also after Ctrl-C.
 
-    types    a type invariant that the candidate lacks, if one is known. Counterexamples prefer to satisfy it.
+    types    finds a type invariant that the candidate lacks, if any. Counterexamples prefer to satisfy it.
     plans    the last plan of each cell.
+    whole    the plans of the columns that are proved in one step.
     proved   the cells whose plans are proved.
     refuted  the cells with counterexamples.
     reasons  for the other cells, why the last attempt has failed.
@@ -54,7 +62,7 @@ class CellSolver:
         candidate: CandidateInvariant,
         checker: CellChecker,
         search: CounterexampleSearch,
-        types: Sequence[Term],
+        types: Callable[[], Sequence[Term]],
     ) -> None:
         self._problem, self._candidate, self._checker = problem, candidate, checker
         self._search, self._types = search, types
@@ -64,6 +72,8 @@ class CellSolver:
         self._first_facts: Final[dict[tuple[str, ...], tuple[str, ...]]] = {}
         self._lack_types: Final[set[CellKey]] = set()
         self.plans: Final = {key: self._plan(key, self._premises(key, ())) for key in keys}
+        self.whole: Final[dict[CellKey, CellPlan]] = {}
+        self._is_large: Final = len(self.plans) > _FEW_CELLS
         self.proved: Final[set[CellKey]] = set()
         self.refuted: Final[dict[CellKey, Refutation]] = {}
         self.reasons: Final[dict[CellKey, str]] = {}
@@ -72,12 +82,42 @@ class CellSolver:
         """Decide all cells, beginning with the plans of an earlier run. Raises KeyboardInterrupt."""
         for key in self.plans.keys() & remembered.keys():
             self.plans[key] = replace(remembered[key], premises=self._premises(key, remembered[key].premises))
-        self._checker.drop_unproved_conjectures(self.plans)
-        self._rounds({key: self._quick_attempts(key) for key in self.plans})
+        if self._is_large:
+            self._prove_columns()
+        else:
+            self._checker.drop_unproved_conjectures(self.plans)
+        self._rounds({key: self._quick_attempts(key) for key in self._open()})
         self._rounds({key: self._long_attempts(key) for key in self._open()})
         if len(unknown := self._open()) <= _MAX_PROOF_SEARCHES and not (self.refuted or self._lack_types):
             for key in unknown:  # a proof can cite only earlier cells
                 self._rounds({key: self._searched_attempts(key)})
+
+    @property
+    def proof_plans(self) -> dict[CellKey, CellPlan]:
+        """The plans from which the proof is built."""
+        return self.plans | self.whole
+
+    def _prove_columns(self) -> None:
+        """Prove each column in one step that assumes and proves all conjuncts."""
+        every = tuple(self._conjuncts)
+        plan = self._plan(CellKey(every[0], 1), every, optional=bool(self._problem.from_model))
+        todo = [CellKey(WHOLE, column) for column in range(len(self._columns))]
+        self._checker.drop_unproved_conjectures(dict.fromkeys(todo, plan))
+        for variant in dict.fromkeys((plan, *self._without_helpers(plan))):
+            proof = self._checker.elaborate(dict.fromkeys(todo, variant) | self.whole)
+            for key, reason in self._checker.check(proof, todo, CellEffort.FIRST_PASSES):
+                if not reason:
+                    self.whole[key] = variant
+                    for cell in (CellKey(name, key.column) for name in every):
+                        self.plans[cell] = replace(variant, premises=self._premises(cell, every))
+                        self.proved.add(cell)
+            if not (todo := [key for key in todo if key not in self.whole]):
+                return
+
+    def _without_helpers(self, plan: CellPlan) -> Iterator[CellPlan]:
+        """The plan with the computed sets left unexpanded, if the specification has any."""
+        if unexpanded(self._problem.system, (), Helpers.SETS_HIDDEN):
+            yield replace(plan, step=replace(plan.step, helpers=Helpers.SETS_HIDDEN))
 
     def _open(self) -> list[CellKey]:
         settled = {*self.proved, *self.refuted, *self._lack_types}
@@ -92,7 +132,7 @@ class CellSolver:
             if key not in self.proved and (attempt := next(own, None)) is not None
         }:
             self.plans.update({key: attempt.plan for key, attempt in attempts.items()})
-            proof = self._checker.elaborate(self.plans)
+            proof = self._checker.elaborate(self.proof_plans)
             for effort in CellEffort:
                 keys = [key for key, attempt in attempts.items() if attempt.effort is effort]
                 for key, reason in self._checker.check(proof, keys, effort) if keys else ():
@@ -106,14 +146,20 @@ class CellSolver:
         """Brief attempts, between searches for counterexamples that add the missing premises."""
         optional, premises = bool(self._problem.from_model), self.plans[key].premises
         yield _Attempt(self.plans[key], CellEffort.BRIEF if self.plans[key].hard else CellEffort.FIRST_PASSES)
+        if self._is_large:  # the circuits for counterexamples take longer than a few more queries
+            plain = self._plan(key, self._premises(key, tuple(self._conjuncts)), optional)
+            yield from map(
+                _Attempt, (plain, *self._without_helpers(plain), *self._with_library_facts(key, plain))
+            )
+            yield _Attempt(plain, CellEffort.BRIEF)
         for scopes in (Scopes.SMALLEST, Scopes.LARGER):
-            if self._refutes(key, self._search.refine(key, premises, scopes, self._types)):
+            if self._refutes(key, self._search.refine(key, premises, scopes, self._types())):
                 return
             premises = self.plans[key].premises
             yield _Attempt(self._plan(key, premises))
             yield _Attempt(self._plan(key, premises, optional))
             yield _Attempt(self._plan(key, premises, optional), CellEffort.BRIEF)
-            if self._types and self._fails_without_types(key, premises):
+            if self._types() and self._fails_without_types(key, premises):
                 return
         yield from map(_Attempt, self._other_citations(key, self._plan(key, premises, optional)))
         yield _Attempt(self._plan(key, self._search.fewest(key, premises, self._premises(key, ())), optional))
@@ -133,9 +179,9 @@ class CellSolver:
     def _searched_attempts(self, key: CellKey) -> _Attempts:
         """A proof from the search of ``verify prove``, unless it cites a cell that is still open."""
         checker, plan = self._checker, self.plans[key]
-        if (draft := checker.search_proof(checker.elaborate(self.plans), key)) is not None:
+        if (draft := checker.search_proof(checker.elaborate(self.proof_plans), key)) is not None:
             searched = replace(plan, searched=draft)
-            proof = checker.elaborate({**self.plans, key: searched})
+            proof = checker.elaborate({**self.proof_plans, key: searched})
             if not checker.rests_on_open_cell(proof, key, self._open()):
                 yield _Attempt(searched, CellEffort.FULL)
                 self.plans[key] = plan
@@ -144,7 +190,7 @@ class CellSolver:
         """Whether the cell has an ill-typed counterexample, or a quick proof from the missing types."""
         if self._refutes(key, self._search.refine(key, premises, Scopes.SMALLEST), keep=False):
             return True
-        typed = self._search.obligation(key, premises, self._types)
+        typed = self._search.obligation(key, premises, self._types())
         ((_, result),) = self._checker.results([typed], CellEffort.FIRST_PASSES)
         if result.proved:
             self._lack_types.add(key)
@@ -175,6 +221,13 @@ class CellSolver:
             self._first_facts[names] = step.facts or ()
         return CellPlan(premises, StepPlan(self._first_facts[names], optional))
 
+    def _with_library_facts(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:
+        """The plan with each group of theorems that the cell's formulas call for, and with none."""
+        system, action = self._problem.system, self._columns[key.column].action
+        formulas = [self._conjuncts[name].formula for name in (key.conjunct, *plan.premises)]
+        for facts in (*triggered_facts([action.closed if action else system.init, *formulas], system), ()):
+            yield replace(plan, step=replace(plan.step, facts=facts))
+
     def _other_citations(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:
         """The plan with other definitions and theorems. A needless citation can mislead a solver."""
         families = self._checker.families
@@ -182,6 +235,7 @@ class CellSolver:
         for choice in range(max(map(len, families.values())) + 1) if families else ():
             yield replace(plan, step=replace(plan.step, quorum_fact=choice))
         yield (plan := replace(plan, expanded=bool(families)))
+        yield from self._with_library_facts(key, plan)
         sizes = plan_of(self._problem, [self._conjuncts[name] for name in (key.conjunct, *plan.premises)])
         for facts in (*other_facts(sizes), ("AtMostOneElement",)) if is_about_sizes(sizes) else ():
             yield replace(plan, step=replace(plan.step, facts=facts))

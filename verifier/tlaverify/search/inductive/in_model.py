@@ -4,26 +4,33 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Final
 
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
-from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.opening import open_exploration
+from tlaverify.search.answers.pacing import PacedExploration
 from tlaverify.search.inductive.table import ModelOutcome
+
+_BRIEF_SECONDS: Final = 0.5
+"""The nominal seconds for finding errors in a model whose checks are all proved."""
 
 
 def check_in_model(
     search: InvariantSearch,
     given: Sequence[tuple[str, Term]],
     assumptions: Sequence[Term] | None,
-    max_states: int,
+    max_states: int | None,
 ) -> ModelOutcome:
     """Explore the subject's model for the named state predicates. Raises KeyboardInterrupt.
 
     assumptions  those of the proof; None if the candidate is not proved.  The model is then explored only if
                  it replaces definitions, because the conjuncts have been tested already.
+    max_states   if None, a model that the proof covers is explored briefly, and any other as usual.
 
     The predicates are not split into conjuncts, because the model may replace a whole conjunction.
     """
@@ -38,10 +45,15 @@ def check_in_model(
     if assumptions is None and not replaced:
         return ModelOutcome()
     proofs = {} if assumptions is None else {c: exploration.proof(c, assumptions) for c in checks}
-    exploration.finish(max_states, proofs, until_violated=True)
+    notes: tuple[Diagnostic, ...] = ()
+    if max_states is None and proofs and not any(proof.gap for proof in proofs.values()):
+        paced = PacedExploration(exploration, MAX_STATES)
+        paced.explore(MAX_STATES, _BRIEF_SECONDS)
+        max_states, notes = paced.limit, paced.notes()
+    exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
     answers = [CheckAnswer(check, finding) for check, finding in exploration.problems().items()]
     answers += (CheckAnswer(c, exploration.finding(c), proof=proofs.get(c)) for c in checks)
-    outcome = ModelOutcome(replaced=replaced, warnings=exploration.warnings)
+    outcome = ModelOutcome(replaced=replaced, warnings=(*exploration.warnings, *notes))
     if violated := tuple(answer for answer in answers if answer.status is Status.VIOLATED):
         return replace(outcome, violated=violated)
     if failures := [why for answer in answers if (why := _failure(answer))]:

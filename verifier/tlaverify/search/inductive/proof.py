@@ -7,10 +7,15 @@ r"""Build the proof module of a table: one step for each cell, which names only 
 
 The id and the statement of a step do not mention the other conjuncts. An edit of those conjuncts therefore
 leaves its obligation unchanged, and the cache still has its verdict.
+
+A column of a large table may have a single theorem instead of its cells, as in a plain proof:
+
+    THEOREM EnterStep == IndInv /\ (\E p \in Proc : Enter(p)) => IndInv'
 """
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -26,6 +31,9 @@ from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
 from tlaverify.search.invariance.certify.proof import ProofBuilder
+
+WHOLE: Final = ""
+"""Stands for all conjuncts, in the key of a whole column."""
 
 
 class CellKey(NamedTuple):
@@ -74,7 +82,9 @@ def plan_of(problem: Problem, conjuncts: Iterable[Conjunct]) -> ProofPlan:
 
 
 class CellProofBuilder(ProofBuilder):
-    """Builds the proof for the plans of all cells. Its last theorem is ``Spec => []candidate``.
+    """Builds the proof for the plans of cells. Its last theorem is ``Spec => []candidate``.
+
+    The plan of a whole column replaces those of its cells.
 
     steps     the id of each cell's step or theorem.
     theorems  the ids of the theorems about conjuncts and about the candidate. The others are auxiliary.
@@ -88,12 +98,13 @@ class CellProofBuilder(ProofBuilder):
         families: Mapping[Term, Mapping[str, Term]],
         name: str,
     ) -> None:
+        cells = {
+            k: c for k, c in cells.items() if k.conjunct == WHOLE or CellKey(WHOLE, k.column) not in cells
+        }
         steps = {StepKey("consecution", *key): cell.step for key, cell in cells.items()}
-        for key, cell in cells.items():  # the module has the theorems that the whole steps cite
-            whole = steps.setdefault(StepKey("consecution", key.conjunct), StepPlan(()))
-            steps[StepKey("consecution", key.conjunct)] = StepPlan(
-                (*(whole.facts or ()), *(cell.step.facts or ()))
-            )
+        # The module has the theorems that the steps of conjuncts cite, so one of these lists them all.
+        cited = dict.fromkeys(fact for cell in cells.values() for fact in cell.step.facts or ())
+        steps[StepKey("consecution", candidate.conjuncts[0].name)] = StepPlan(tuple(cited))
         plan = replace(plan_of(problem, candidate.conjuncts), steps=steps, families=families)
         if not any(cell.step.optional for cell in cells.values()):
             plan = replace(plan, left_out=plan.optional)
@@ -107,25 +118,40 @@ class CellProofBuilder(ProofBuilder):
     def statement(self, key: CellKey, premises: Iterable[str]) -> str:
         """The formula of a cell with these premises."""
         column = self._columns[key.column]
+        if key.conjunct == WHOLE:
+            return self.statement(CellKey(self.whole, key.column), [self.whole])
         if column.kind == "init":
             return f"{self._operand(self._system.init)} => {key.conjunct}"
-        unchanged = f"UNCHANGED {self._operand(self._system.subscript)}"
-        step = unchanged if column.action is None else self._operand(column.action.closed)
-        return " /\\ ".join([*premises, step]) + f" => {key.conjunct}'"
+        return " /\\ ".join([*premises, self._step(key.column)]) + f" => {key.conjunct}'"
+
+    def _step(self, column: int) -> str:
+        if (action := self._columns[column].action) is None:
+            return f"UNCHANGED {self._operand(self._system.subscript)}"
+        return self._operand(action.closed)
 
     def _theorems(self) -> Iterator[ModuleUnit]:
         whole, system = self.whole, self._system
         step = f"[{self._operand(system.next)}]_{self._operand(system.subscript)}"
+        plain = [self._column(key) for key in sorted(self._cells) if key.conjunct == WHOLE and key.column]
+        yield from plain
+        has_cells = len(plain) < len(self._columns) - 1
         initially, preserved = [], []
         for name in self._conjuncts:
-            initially.append(self._initially(name))
-            preserved.append(self._preserved(name, step))
-            yield from (initially[-1], preserved[-1])
-        for name, statement, parts in (
-            (self.initiation, f"{self._operand(system.init)} => {whole}", initially),
-            (self.consecution, f"{whole} /\\ {step} => {whole}'", preserved),
-        ):
-            yield self._own(name, statement, ByProof(tuple(part.name for part in parts), (whole,)))
+            if CellKey(name, 0) in self._cells:
+                initially.append(self._initially(name))
+                yield initially[-1]
+            if has_cells:
+                preserved.append(self._preserved(name, step, bool(plain)))
+                yield preserved[-1]
+        if initially:
+            parts = ByProof(tuple(part.name for part in initially), (whole,))
+            yield self._own(self.initiation, self.statement(CellKey(WHOLE, 0), ()), parts)
+        else:
+            yield self._column(CellKey(WHOLE, 0))
+        definitions = [whole] if has_cells else []
+        definitions += self.called(self._above_actions()) if plain else ()
+        parts = ByProof(tuple(part.name for part in (*plain, *preserved)), tuple(definitions))
+        yield self._own(self.consecution, f"{whole} /\\ {step} => {whole}'", parts)
         goal = self._operand(self._candidate.formula)
         names = (c.name for c in self._conjuncts.values() if not c.defined)
         split = self._own(
@@ -141,21 +167,35 @@ class CellProofBuilder(ProofBuilder):
         self.theorems.add(f"{self._name}!{name}")
         return ModuleUnit("THEOREM", name, statement, proof)
 
+    def _column(self, key: CellKey) -> ModuleUnit:
+        word = re.sub(r"\W", "_", self._columns[key.column].name)
+        taken = {*self.taken, *(theorem.partition("!")[2] for theorem in self.theorems)}
+        name = unused_name(f"{word[0].upper()}{word[1:]}Step", taken) if key.column else self.initiation
+        self.steps[key] = f"{self._name}!{name}"
+        return self._own(name, self.statement(key, ()), self._cell(key))
+
     def _initially(self, conjunct: str) -> ModuleUnit:
         name, key = unused_name(f"{conjunct}Initially", self.taken), CellKey(conjunct, 0)
         self.steps[key] = f"{self._name}!{name}"
         return self._own(name, self.statement(key, ()), self._cell(key))
 
-    def _preserved(self, conjunct: str, step: str) -> ModuleUnit:
+    def _preserved(self, conjunct: str, step: str, is_partial: bool) -> ModuleUnit:
+        """The cells of a row.  ``is_partial``: some columns have their own theorems, so they are left out."""
         name = unused_name(f"{conjunct}Preserved", self.taken)
         keys = [CellKey(conjunct, column) for column in range(1, len(self._columns))]
-        self.steps.update({key: f"{self._name}!{name}!<1>{key.column}" for key in keys})
+        numbers = {key: n for n, key in enumerate((key for key in keys if key in self._cells), 1)}
+        self.steps.update({key: f"{self._name}!{name}!<1>{number}" for key, number in numbers.items()})
         steps = [
-            DraftStep(str(key.column), self.statement(key, self._cells[key].premises), self._cell(key))
-            for key in keys
+            DraftStep(str(number), self.statement(key, self._cells[key].premises), self._cell(key))
+            for key, number in numbers.items()
         ]
-        qed = ByProof(tuple(f"<1>{key.column}" for key in keys), self.called(self._above_actions()))
-        used = {premise for key in keys for premise in self._cells[key].premises}
+        qed = ByProof(
+            tuple(f"<1>{number}" for number in numbers.values()), self.called(self._above_actions())
+        )
+        if is_partial:
+            step = "(" + " \\/ ".join(self._step(key.column) for key in numbers) + ")"
+            qed = replace(qed, definitions=())
+        used = {premise for key in numbers for premise in self._cells[key].premises}
         statement = " /\\ ".join([*(c for c in self._conjuncts if c in used), step]) + f" => {conjunct}'"
         return self._own(name, statement, StepsProof((*steps, DraftStep("", "QED", qed))))
 
@@ -163,10 +203,13 @@ class CellProofBuilder(ProofBuilder):
         cell, column = self._cells[key], self._columns[key.column]
         if cell.searched is not None:
             return cell.searched
-        conjuncts = [self._conjuncts[name] for name in dict.fromkeys((*cell.premises, key.conjunct))]
+        used = self._conjuncts if key.conjunct == WHOLE else dict.fromkeys((*cell.premises, key.conjunct))
+        conjuncts = [self._conjuncts[name] for name in used]
         other = self._system.init if column.kind == "init" else self._system.subscript
         step = other if column.action is None else column.action.closed
         facts, names = list[str](), [c.name for c in conjuncts]
+        if key.conjunct == WHOLE:
+            names.insert(0, self.whole)
         for term in (step, *(c.formula for c in conjuncts)):
             if term not in self._definitions:
                 self._definitions[term] = self.definitions([term])

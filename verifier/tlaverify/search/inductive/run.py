@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import cached_property
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -19,7 +20,6 @@ from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import contradiction
-from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.bounds import StateBounds
@@ -41,11 +41,13 @@ from tlaverify.search.inductive.memory import Memory
 from tlaverify.search.inductive.proof import CellKey, CellProofBuilder, columns_of
 from tlaverify.search.inductive.reachable import doubtful_conjuncts, find_violations
 from tlaverify.search.inductive.table import (
+    NOT_REACHED,
     UNREADABLE,
     Cell,
     CellStatus,
     ConjunctRow,
     InductionTable,
+    LiveCells,
     ModelOutcome,
 )
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
@@ -71,11 +73,12 @@ class InductiveOptions:
     """How to check a candidate.
 
     roots       the folders in which to find modules, after that of the specification.
-    max_states  the number of states to explore in the TLC model, and in each small instance.  If None, a
-                proved candidate is checked in as many states as by ``verify infer``, and others in fewer.
+    max_states  the number of states to explore in the TLC model, and in each small instance.  If None,
+                the model is explored briefly, unless the answer depends on it.
     proof_file  where the proof module would stand; it is not written. None: beside the module.
     cache       the results of earlier runs; None if there is no cache.
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
+    on_cells    is called with the cells so far, before ``status`` reports their number.
     """
 
     roots: tuple[Path, ...] = ()
@@ -83,6 +86,7 @@ class InductiveOptions:
     proof_file: Path | None = None
     cache: ModuleCache | None = None
     status: Callable[[str], None] = lambda _: None
+    on_cells: Callable[[LiveCells], None] = lambda _: None
 
 
 def check_candidate(
@@ -185,7 +189,6 @@ class _Run:
         self._asked = 0
         self._violated: dict[str, CheckAnswer] = {}
         self._untyped = [v for v in self._system.variables if v not in typing.types]
-        self._types = self._missing_types()
         families = self._search_unless_failed("quorums", self._conjectures) or {}
         self._checker = CellChecker(
             self._problem, candidate, families, self._search.checker, self._memory, on_ask=self._on_ask
@@ -193,8 +196,13 @@ class _Run:
         counterexamples = CounterexampleSearch(
             self._system, candidate, self._memory, prover.pool.open_context, self._on_ask
         )
-        types = [self._types.formula] if self._types else []
-        self._solver = CellSolver(self._problem, candidate, self._checker, counterexamples, types)
+        self._solver = CellSolver(
+            self._problem,
+            candidate,
+            self._checker,
+            counterexamples,
+            lambda: [self._types.formula] if self._types else [],
+        )
 
     def table(self) -> InductionTable:
         solver, names = self._solver, [column.name for column in self._columns]
@@ -215,7 +223,7 @@ class _Run:
                     self._search_unless_failed("vacuity", lambda: lacks_initial_state(self._system))
                 )
             if not self._violated:
-                states = states or (MAX_STATES if proof else _SEARCHED_STATES)
+                states = states or (None if proof else _SEARCHED_STATES)
                 in_model = check_in_model(self._search, self._given, assumed if proof else None, states)
         except KeyboardInterrupt:
             proof, interrupted = None, True
@@ -235,7 +243,7 @@ class _Run:
             rows=tuple(self._rows(builder)),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             untyped=tuple(v.name for v in self._untyped),
-            types=self._flag_for_types(),
+            types=() if proof or interrupted else self._flag_for_types(),
             unsaid=tuple(map(self._show, unsaid)),
             proof=None if in_model.violated else proof,
             objection=objection,
@@ -250,11 +258,21 @@ class _Run:
     def _on_ask(self) -> None:
         self._asked += 1
         solver = self._solver
+        self._options.on_cells(self._statuses())
         self._options.status(
             f"cells decided: {len(solver.proved) + len(solver.refuted)} of {len(solver.plans)}"
         )
 
-    def _missing_types(self) -> Typing | None:
+    def _statuses(self) -> LiveCells:
+        solver = self._solver
+        known = dict.fromkeys(solver.reasons, CellStatus.UNKNOWN)
+        known |= dict.fromkeys(solver.refuted, CellStatus.COUNTEREXAMPLE)
+        known |= dict.fromkeys(solver.proved, CellStatus.PROVED)
+        columns = range(len(self._columns))
+        return {c.name: [known.get(CellKey(c.name, i)) for i in columns] for c in self._candidate.conjuncts}
+
+    @cached_property
+    def _types(self) -> Typing | None:
         """A type invariant for the variables to which the candidate gives no type, if one is found."""
         with suppress(DiagnosticError, NotExplored):
             if self._untyped:
@@ -310,7 +328,7 @@ class _Run:
 
     def _certified(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
         """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
-        proof = self._checker.elaborate(self._solver.plans)
+        proof = self._checker.elaborate(self._solver.proof_plans)
         obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
         found = dict(self._checker.results(obligations, CellEffort.FULL))
         results = [found[number] for number in range(len(obligations))]
@@ -346,7 +364,7 @@ class _Run:
         formula = builder.statement(key, (c.name for c in self._candidate.conjuncts))
         cell = Cell(key.conjunct, column, CellStatus.UNKNOWN, formula)
         if (found := solver.refuted.get(key)) is None:
-            return replace(cell, reason=solver.reasons.get(key, "interrupted"))
+            return replace(cell, reason=solver.reasons.get(key, NOT_REACHED))
         return replace(cell, status=CellStatus.COUNTEREXAMPLE, refutation=found)
 
     def _show(self, formula: Term, width: int = ONE_LINE) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import Enum
-from typing import Final, Literal
+from typing import Final, Literal, TypeAlias
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -15,6 +15,8 @@ from tlaverify.search.answers.subject import Question, Subject
 
 UNREADABLE: Final = "the text of the proof cannot be read"
 """The beginning of the reason if the generated proof module has an error."""
+NOT_REACHED: Final = "not reached"
+"""The reason of a cell that no solver had tried when the run was interrupted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +34,10 @@ class CellStatus(Enum):
     PROVED = "proved"
     COUNTEREXAMPLE = "counterexample"
     UNKNOWN = "unknown"
+
+
+LiveCells: TypeAlias = dict[str, list[CellStatus | None]]
+"""The rows of an unfinished table, by conjunct.  None marks a cell that is not reached yet."""
 
 
 @dataclass(frozen=True, slots=True)
