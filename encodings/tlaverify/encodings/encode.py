@@ -12,7 +12,7 @@ from tlaverify.encodings.confine import FormOptions
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
-from tlaverify.encodings.statement import MAX_TEXT, TooLong
+from tlaverify.encodings.statement import MAX_TEXT, TooLong, require_short
 from tlaverify.encodings.stating import Digests, Hint, Stating, apply_hint, digest, digests_of
 from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.dataclass import dataclass
@@ -118,6 +118,7 @@ def _texts(
             if key not in work.scripts:
                 work.scripts[key] = _scripts(goal, obligation.definitions, options, stated, numeric)
             out.append(work.scripts[key])
+            require_short(text for group in out for text in group)
         return out
 
 

@@ -23,7 +23,7 @@ from tlaverify.encodings.rules.by_form import asserted
 from tlaverify.encodings.script import script
 from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.smt import FALSE, Expr
-from tlaverify.encodings.statement import SmtAssertion
+from tlaverify.encodings.statement import SmtAssertion, require_short
 from tlaverify.encodings.stating import EVERYTHING, Stating
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
@@ -85,6 +85,7 @@ class SharedPrefix:
         while choice is not None:
             made, alternatives = self._script(goal, confinement, choice, stating, numeric)
             out.append(made)
+            require_short(text for text in out if isinstance(text, str))
             choice = _next_combination(choice, alternatives)
         return out
 

@@ -27,6 +27,15 @@ class TooLong(Exception):
         super().__init__(f"in SMT-LIB it has more than {MAX_TEXT // 1_000_000} million characters")
 
 
+def require_short(scripts: Iterable[str]) -> None:
+    """Raise TooLong if the scripts of one obligation together are longer than a single one may be.
+
+    Cases multiply with the types of constants, and no budget would suffice to read so much.
+    """
+    if sum(map(len, scripts)) > 2 * MAX_TEXT:
+        raise TooLong
+
+
 class SmtAssertion:
     """An assertion with its text and symbols, which are computed once, even if several scripts contain it."""
 
