@@ -17,9 +17,9 @@ from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Kind, Level, Num, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
@@ -158,7 +158,7 @@ class _FiniteSearch:
         free = self._scopes_of_free(scopes[0])
         wider = _scopes_of_numerals(numerals, scopes)
         also = [replace(s, free=2) for s in wider if free]
-        for scope in (scopes[0], *free, *scopes[1:], *wider, *also):
+        for scope in (scopes[0], *free, *scopes[1:], *wider, *also, *self._scopes_of_orders(scopes)):
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
                 continue
             try:
@@ -176,6 +176,19 @@ class _FiniteSearch:
                 if found is not None:
                     return found
         return None
+
+    def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
+        """A scope for assumptions such as ``Skew < Timeout``.
+
+        In the others, a constant that ends an interval has the largest value, so no constant can exceed it.
+        """
+        facts = (part for fact in (*self.stated, *(t for _, t in self.extra)) for part in conjuncts(fact))
+        constants: dict[Term, Symbol] = {
+            Apply(s): s for s in self.obligation.declared if s.kind is Kind.CONSTANT and not s.arity
+        }
+        orders = (f.args for f in facts if is_builtin(f, "<") and all(a in constants for a in f.args))
+        sizes = tuple({constants[smaller]: 1 for smaller, _ in orders}.items())
+        return [replace(scopes[0], naturals=3, sizes=sizes)] if sizes else []
 
     def _scopes_of_free(self, scope: SearchBounds) -> tuple[SearchBounds, ...]:
         """Scopes that allow variables to change if the step does not determine their next value."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
 from typing import Final
 
 from tlaverify.explain.render.trace_text import loop_phrase
@@ -134,12 +135,19 @@ def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) ->
     formulas = [formula for _, formula in answer.attempt.assumptions]
     names = [show(f, ONE_LINE) for f in formulas]
     if numbers is not None:
-        names = [f"({number})" for number in sorted({numbers[f] for f in formulas})]
+        names = list(_ranges(sorted({numbers[f] for f in formulas})))
     text = "proved for every size" + (f", assuming {', '.join(names)}" if formulas else "")
     if answer.proof is not None and answer.proof.gap:
         return f"{text}; {answer.proof.gap}"
     replaced = answer.finding.coverage.replaced
     return text + (f"; the model replaces {', '.join(replaced)}" if replaced else "")
+
+
+def _ranges(numbers: Sequence[int]) -> Iterator[str]:
+    """References to numbered assumptions.  More than three in a row become ``(1) to (4)``."""
+    for _, group in groupby(enumerate(numbers), lambda pair: pair[1] - pair[0]):
+        run = [f"({number})" for _, number in group]
+        yield from [f"{run[0]} to {run[-1]}"] if len(run) > 3 else run
 
 
 def _summarise_violation(answer: CheckAnswer) -> str:

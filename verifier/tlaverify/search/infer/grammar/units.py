@@ -10,8 +10,9 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.sorts import Env, Sort, Sorts
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.problem import Problem
@@ -21,8 +22,8 @@ from tlaverify.search.infer.problem.types import INDICES
 class _Unifier(Sorts):
     """Sorts in which each unit is a sort of its own; ``index`` is the unit of indices and lengths."""
 
-    def __init__(self, problem: Problem) -> None:
-        super().__init__(problem.system.definitions)
+    def __init__(self, system: TransitionSystem) -> None:
+        super().__init__(system.definitions)
         self.index = Sort("integer")
 
     def _builtin(self, term: Apply, env: Env) -> Sort:
@@ -46,12 +47,34 @@ class _Unifier(Sorts):
         return sorts
 
 
+class TermUnits(_Unifier):
+    """The units of single terms, for a system that may have no types."""
+
+    def __init__(self, system: TransitionSystem, goals: Iterable[Term]) -> None:
+        super().__init__(system)
+        self.analyse((system.init, system.next, *goals))
+
+    def unit(self, term: Term, scope: Iterable[Bound]) -> Sort | None:
+        """The unit of a number, which is that of its first summand.  None if it fits every unit."""
+        if is_builtin(term, "+"):
+            return self.unit(term.args[0], scope)
+        if isinstance(term, Num):
+            return None
+        sorts: dict[Symbol, Sort] = {}
+        for bound in scope:
+            sorts[bound.symbol] = Sort()
+            if bound.domain is not None:
+                self._sort(builtin("\\in", ref(bound.symbol), bound.domain), sorts)
+        found = self._sort(term, sorts).representative
+        return found if found.shape == "integer" else None
+
+
 class AbstractTypes:
     """The units of the numbers in the states of a problem."""
 
     def __init__(self, problem: Problem) -> None:
         self._problem: Final = problem
-        self._known: Final = _Unifier(problem)
+        self._known: Final = _Unifier(problem.system)
         self._known.analyse(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
         self._known.analyse((problem.system.next, problem.searched))
 
@@ -92,7 +115,7 @@ class AbstractTypes:
                 new.fields = {name: copied(field) for name, field in sort.representative.fields.items()}
             return copies[sort.representative]
 
-        unifier = _Unifier(self._problem)
+        unifier = _Unifier(self._problem.system)
         unifier.index = copied(self._known.index)
         for variable in self._problem.system.variables:
             unifier.of(variable).unify(copied(self._known.of(variable)))

@@ -42,6 +42,8 @@ _LEAST_SHARE: Final = 0.25
 """A cube must hold in this share of the given states."""
 _ENOUGH: Final = 0.9
 """If a clause excludes this share of them, no longer clause is sought."""
+_ENOUGH_IF_SHORT: Final = 0.6
+"""The same for clauses of three literals, among which some always fit by chance."""
 _MANY_STATES: Final = 8
 """A clause may exclude fewer states by chance, so then all short clauses are compared."""
 _MAX_REFUTED: Final = 12
@@ -95,7 +97,7 @@ class _Table:
         # Most helpers have no value for most arguments, which a few rows show.
         terms = (term for term in vocabulary.terms(scope) if column_of(term, scope, rows[:_FIRST_ROWS]))
         columns = {term: column_of(term, scope, rows) for term in terms}
-        comparisons = list(vocabulary.comparisons(columns))
+        comparisons = list(vocabulary.comparisons(columns, scope))
         self._bits = dict(zip(comparisons, self._evaluate(comparisons, rows, columns), strict=True))
         definitions = evidence[0].instance.system.definitions
         self._reads = {c: {*variables_in(c.formula(True), definitions)} for c in comparisons}
@@ -166,7 +168,10 @@ class _Search:
 
     def _find_cubes(self, size: int) -> Iterator[_Cube]:
         self._left = _MAX_NODES
-        for literals in self._extend((), -1, -1, self._literals, size):
+        usable = [x for x in self._literals if size < 3 or not x.comparison.mixed]
+        for literals in self._extend((), -1, -1, usable, size):
+            if any(x.comparison.mixed for x in literals) and sum(x not in self._labels for x in literals) > 1:
+                continue
             if not self._uses_scope(literals) or any(map(_never_holds, _smaller(literals))):
                 continue
             literals = self._with_more_labels(literals)
@@ -242,10 +247,10 @@ def _clause(cube: _Cube) -> Term:
 
 
 class ClauseMiner:
-    """Finds clauses that are true in all states of the evidence."""
+    """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
 
-    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks]) -> None:
-        self._vocabulary, self._evidence = vocabulary, evidence
+    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks]) -> None:
+        self._vocabulary, self._evidence, self._tests = vocabulary, evidence, tests
         self._tables: dict[Scope, _Table] = {}
 
     def excluding(
@@ -256,6 +261,8 @@ class ClauseMiner:
         found: dict[Term, int] = {}
         levels = self._levels(variables)
         for size, scopes in levels:
+            if size > 2 and max(found.values(), default=0) >= _ENOUGH_IF_SHORT * len(states):
+                break
             for scope in scopes:
                 if scope not in searches:
                     searches[scope] = self._table(scope).search(states, variables)
@@ -299,7 +306,9 @@ class ClauseMiner:
         refuted: dict[_Table, None] = {}
         clauses = ((cube, clause) for cube in cubes if (clause := _clause(cube)) not in banned)
         for cube, clause in islice(clauses, _MAX_RESULTS):
-            against = ((w, s) for w in self._evidence if (s := w.counterexample(clause)) is not None)
+            against = (
+                (w, s) for w in (*self._evidence, *self._tests) if (s := w.counterexample(clause)) is not None
+            )
             if (row := next(against, None)) is None:
                 found.setdefault(clause, cube.excluded)
             else:

@@ -15,11 +15,25 @@ from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Bound, Level, Num, Str, Symbol, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bound,
+    Level,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
 from tlaverify.models.evaluate.values import Boolean, Value
 from tlaverify.models.states.explore import State
+from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.mining.written_terms import written_terms
 
 Scope: TypeAlias = tuple[Bound, ...]
 Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
@@ -33,11 +47,15 @@ _MAX_LABELS: Final = 30
 
 @dataclass(frozen=True, slots=True)
 class MinedComparison:
-    """``left relation right``, where the relation is ``=``, ``<=`` or membership."""
+    """``left relation right``, where the relation is ``=``, ``<=`` or membership.
+
+    mixed  whether it compares numbers that the specification never relates.  That is mostly true by chance.
+    """
 
     relation: str
     left: Term
     right: Term
+    mixed: bool = False
 
     def formula(self, positive: bool) -> Term:
         if self.relation == "<=" and not positive:
@@ -80,6 +98,7 @@ class LiteralSet:
     ) -> None:
         self._paths, self._system = paths, evidence[0].instance.system
         self._terms: dict[Term, None] = dict.fromkeys(extra)
+        self._sums = set(self._terms)
         self._sets: list[Term] = []
         self._copies: dict[Symbol, Bound] = {}
         own: dict[Scope, None] = {(): None}
@@ -94,6 +113,8 @@ class LiteralSet:
                     self._terms[builtin("Len" if sequences else "DOMAIN", path.term)] = None
         numbers = (c for c, value in evidence[0].instance.constants.items() if isinstance(value, int))
         self._terms.update(dict.fromkeys((*map(ref, numbers), Num(0))))
+        self._units = TermUnits(self._system, goals)
+        self._terms.update(dict.fromkeys(written_terms(self._system, goals, paths, self._units)))
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._doubled(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
@@ -101,6 +122,9 @@ class LiteralSet:
         """Those of single paths, and of pairs of their elements."""
         self.scopes: Final = sorted(scopes.values(), key=len)
         used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
+        # A Toolbox model declares each element of a set as a constant, but no lemma should name one.
+        mentioned = {*used, *symbols_in(self._system.init, self._system.definitions)}
+        self._names = [pair for pair in paths.sets.single if mentioned.issuperset(symbols_in(pair[0]))]
         helpers = (
             d for s, d in self._system.own.items() if s in used and not d.recursive and s.level <= Level.STATE
         )
@@ -137,12 +161,32 @@ class LiteralSet:
             )
         return list(dict.fromkeys(found))
 
-    def comparisons(self, columns: dict[Term, Column]) -> Iterator[MinedComparison]:
+    def comparisons(self, columns: dict[Term, Column], scope: Scope) -> Iterator[MinedComparison]:
         """The comparisons between terms that have similar values."""
         values = {term: set(column) for term, column in columns.items()}
         fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
+        units = {term: unit for term in numbers if (unit := self._units.unit(term, scope))}
+
+        def compare(relation: str, left: Term, right: Term) -> Iterator[MinedComparison]:
+            mixed = (
+                left in units
+                and right in units
+                and units[left].representative is not units[right].representative
+            )
+            sides = {left, right}
+            is_bound = any(side in fixed and side in units for side in sides)
+            if not sides.isdisjoint(self._sums):  # a law of conservation, such as ``a + b = N``
+                if not (sides <= self._sums or left.free or right.free):
+                    yield MinedComparison(relation, left, right, mixed=True)
+                return
+            shifted = sum(is_builtin(side, "+") for side in sides)
+            # ``a # N`` and ``a + Skew # b`` hold only by chance.
+            is_accidental = shifted + is_bound > (0 if relation == "=" else 1) or (shifted and mixed)
+            if not sides <= fixed and not is_accidental:
+                yield MinedComparison(relation, left, right, mixed)
+
         for term, own in values.items():
             if own and all(isinstance(value, Boolean) for value in own):
                 yield MinedComparison("=", term, builtin("TRUE"))
@@ -150,21 +194,17 @@ class LiteralSet:
         for left, right in combinations(values, 2):
             shared = values[left] & values[right]
             # Sets are compared through their elements.  Labels and empty values are equal by chance.
-            if (
-                any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared)
-                and not {left, right} <= fixed
-            ):
-                yield MinedComparison("=", left, right)
+            if any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared):
+                yield from compare("=", left, right)
         for left, right in permutations(numbers, 2):
-            if not {left, right} <= fixed:
-                yield MinedComparison("<=", left, right)
+            yield from compare("<=", left, right)
         for left, right in product(values, repeat=2):
-            if not values[left].isdisjoint(members[right]):
+            if left not in self._sums and not values[left].isdisjoint(members[right]):
                 yield MinedComparison("\\in", left, right)
 
     def _names_of(self, term: Term, values: set[Value]) -> Iterator[Term]:
         """The constants that the term may equal: labels, None, and the empty set."""
-        named = [name for name, own in self._paths.sets.single if not values.isdisjoint(own)]
+        named = [name for name, own in self._names if not values.isdisjoint(own)]
         yield from named
         labels = sorted(value for value in values if isinstance(value, str))
         if variables_in(term, self._system.definitions) and not named and len(labels) <= _MAX_LABELS:

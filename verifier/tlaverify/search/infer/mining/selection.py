@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
+from itertools import cycle, islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
@@ -20,13 +21,15 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 TRIES: Final = 600
 """The states that are spliced for each new conjunct."""
 _MAX_LEMMAS: Final = 16
-_MAX_ROUNDS: Final = 30
+_MAX_ROUNDS: Final = 20
 _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
+_MAX_SUPPORT: Final = 5
+"""A mined lemma that needs more lemmas than this is usually false in a state that no walk has reached."""
 _GROUP: Final = 20
 """The number of counterexamples against which candidates are compared."""
-_GENERATIONS: Final = 4
-"""How often each of them is changed before that."""
+_MAX_TRIALS: Final = 5
+"""The lemmas that are tried in a row against the counterexamples of one action."""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good."""
 
@@ -36,14 +39,21 @@ class Mine:
 
     goals    the properties of the model.
     written  candidates from the user: hints, the other invariants, and the module's predicates.
+    larger   walks with larger constants, the largest last.  They only test candidates.
     """
 
-    def __init__(self, evidence: Sequence[Walks], goals: Sequence[Term], written: Sequence[Term]) -> None:
+    def __init__(
+        self,
+        evidence: Sequence[Walks],
+        goals: Sequence[Term],
+        written: Sequence[Term],
+        larger: Sequence[Walks],
+    ) -> None:
         self.evidence: Final = evidence
         self.system: Final = evidence[0].instance.system
         self.paths: Final = Paths(evidence)
         self.splicer: Final = Splicer(evidence)
-        self._goals, self._written = goals, written
+        self._goals, self._written, self._larger = goals, written, larger
 
     def is_true(self, formula: Term) -> bool:
         """Whether the formula is true in all known reachable states."""
@@ -51,7 +61,11 @@ class Mine:
 
     @cached_property
     def written(self) -> list[Term]:
-        return list(filter(self.is_true, self._written))
+        return [
+            f
+            for f in self._written
+            if self.is_true(f) and all(w.counterexample(f) is None for w in self._larger)
+        ]
 
     @cached_property
     def equations(self) -> list[Term]:
@@ -60,7 +74,9 @@ class Mine:
     @cached_property
     def clauses(self) -> ClauseMiner:
         vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sums_of_counters(self.paths))
-        return ClauseMiner(vocabulary, self.evidence)
+        # In the largest instance, a quantifier over pairs takes too long.
+        tests = [*(walks.further() for walks in self.evidence), *self._larger[:2]]
+        return ClauseMiner(vocabulary, self.evidence, tests)
 
 
 class FactSelection:
@@ -89,6 +105,7 @@ class FactSelection:
         self._witnesses: list[Spliced] = []
         """The counterexamples for which lemmas were added.  The pool may have forgotten them."""
         self._spliced: set[Term] = set()
+        self._assumed = [goal]
         self._rounds = self._dropped = 0
         self._required: set[Term] = set()
         """The lemmas that were added after a failure of the prover."""
@@ -124,7 +141,11 @@ class FactSelection:
 
     @property
     def _invariant(self) -> list[Term]:
-        return [self._goal, *self.lemmas, *self._known]
+        return [*self._assumed, *self.lemmas, *self._known]
+
+    def is_inductive(self) -> bool:
+        """Whether splicing finds no counterexample to the present invariant."""
+        return next(self._failures(), None) is None
 
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
@@ -133,7 +154,12 @@ class FactSelection:
             self._rounds += 1
             if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
                 return False
-            if not self._exclude(*failure) and not self.drop(failure[0]):
+            target = failure[0]
+            is_hopeless = (
+                target not in (self._goal, *self._mine.written)
+                and len(self.support.get(target, ())) >= _MAX_SUPPORT
+            )
+            if (is_hopeless or not self._exclude(*failure)) and not self.drop(target):
                 return False
         self._prune()
         return True
@@ -146,6 +172,27 @@ class FactSelection:
 
     def strengthen(self, target: Term, action: int | None) -> bool:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
+        if self._strengthen(target, action):
+            return True
+        if target == self._goal:
+            return False
+        # The goal may exclude all spliced counterexamples, but not those with values that no walk has.
+        self._assumed = []
+        try:
+            return self._strengthen(target, action)
+        finally:
+            self._assumed = [self._goal]
+
+    def learn_from(
+        self, target: Term, action: int, solve: Callable[[Sequence[Term]], Spliced | None]
+    ) -> bool:
+        """Like ``strengthen``, with the counterexample that ``solve`` finds for the invariant."""
+        splicer, found = self._mine.splicer, solve(self._invariant)
+        states = [] if found is None else splicer.satisfying(self._invariant, [found])
+        confirmed = splicer.counterexamples(target, states, action)
+        return bool(confirmed) and self._exclude(target, action, confirmed)
+
+    def _strengthen(self, target: Term, action: int | None) -> bool:
         splicer = self._mine.splicer
         for number in splicer.actions_on(target) if action is None else [action]:
             splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES)
@@ -181,40 +228,76 @@ class FactSelection:
                     yield target, action, found
 
     def _exclude(self, target: Term, action: int, found: list[Spliced]) -> bool:
-        """Add the lemma that excludes most of the counterexamples.  Returns False if none excludes any."""
+        """Add lemmas that exclude these counterexamples and those nearby.  Returns False if none does.
+
+        The first lemma often fits by chance.  Then counterexamples nearby satisfy it, and the lemma that
+        excludes those makes it unnecessary.  So it is gone before the search tries to make it inductive.
+        """
+        splicer, invariant = self._mine.splicer, self._invariant
+        causes = splicer.causes(target, [action])
+        chosen: list[Term] = []
+        seen: list[Spliced] = []
+        while found and len(chosen) < _MAX_TRIALS:
+            group = self._varied(target, action, found, [*chosen, *invariant])
+            seen += group
+            if (lemma := self._best(group, seen, causes)) is None:
+                break
+            chosen.append(lemma)
+            near = splicer.splice([*chosen, *invariant], causes, TRIES, around=seen)
+            found = splicer.counterexamples(
+                target, near + splicer.satisfying(chosen, [*group, *found]), action
+            )
+        for lemma in list(chosen):
+            others = [other for other in chosen if other != lemma]
+            if splicer.satisfying(others, seen) == splicer.satisfying(chosen, seen):
+                chosen = others
+        self._witnesses += seen
+        self.support.setdefault(target, []).extend(chosen)
+        return bool(chosen)
+
+    def _best(self, group: list[Spliced], seen: list[Spliced], causes: set[Symbol]) -> Term | None:
+        """The lemma that excludes most of the group, and then most of all counterexamples seen."""
         mine = self._mine
-        causes = mine.splicer.causes(target, [action])
-        group = self._varied(target, action, found)
-        self._witnesses += group
 
-        def count(candidates: Sequence[Term]) -> dict[Term, int]:
+        def count(candidates: Sequence[Term], states: list[Spliced] = group) -> dict[Term, int]:
             allowed = (c for c in candidates if c not in self.banned)
-            return {c: len(group) - len(mine.splicer.satisfying([c], group)) for c in allowed}
+            return {c: len(states) - len(mine.splicer.satisfying([c], states)) for c in allowed}
 
-        counts = count([*self.proved, *mine.written])
+        counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
         if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
             counts |= count([*mine.clauses.excluding(states, causes, self.banned), *mine.equations])
         if not any(counts.values()):
             counts |= count(mine.clauses.excluding(states, set(mine.system.variables), self.banned))
-        if not (most := max(counts.values(), default=0)):
-            return False
-        best = [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * most]
-        self.support.setdefault(target, []).append(next(filter(self._is_inductive, best), best[0]))
-        return True
+        if not any(counts.values()):
+            return None
+        best = _leaders(count(_leaders(counts), seen))
+        return self._strongest(next(filter(self._is_inductive, best), best[0]), best)
 
-    def _varied(self, target: Term, action: int, found: list[Spliced]) -> list[Spliced]:
+    def _strongest(self, lemma: Term, candidates: Sequence[Term]) -> Term:
+        """Of the candidates that imply the lemma in the pool and read no other variable, the strongest."""
+        splicer, definitions = self._mine.splicer, self._mine.system.definitions
+        if lemma in self.proved or lemma in self._mine.written:
+            return lemma
+        own, allowed = {*variables_in(lemma, definitions)}, {*splicer.satisfying([lemma])}
+        for other in candidates:
+            if (
+                own.issuperset(variables_in(other, definitions))
+                and (fewer := {*splicer.satisfying([other])}) < allowed
+            ):
+                lemma, allowed = other, fewer
+        return lemma
+
+    def _varied(
+        self, target: Term, action: int, found: list[Spliced], invariant: list[Term]
+    ) -> list[Spliced]:
         """Counterexamples that differ in all that does not matter.
 
         A lemma excludes them only for a reason.
         """
-        splicer, invariant = self._mine.splicer, self._invariant
-        causes, group = splicer.causes(target, [action]), _spread(found)
-        for _ in range(_GENERATIONS):
-            changed = splicer.splice(invariant, causes, TRIES // 4, around=group)
-            children = splicer.counterexamples(target, changed, action)
-            group = _spread(children if len(children) >= _GROUP else [*group, *children])
-        return group
+        kept = _spread(found)
+        starts = islice(cycle(kept), _GROUP - len(kept))
+        return kept + [self._mine.splicer.vary(start, invariant, target, action) for start in starts]
 
     def _is_inductive(self, lemma: Term) -> bool:
         """Whether the lemma would need no further lemma, as far as the pool shows."""
@@ -239,6 +322,12 @@ class FactSelection:
                 self.support.update(before)
 
 
+def _leaders(counts: Mapping[Term, int]) -> list[Term]:
+    """The candidates that exclude about as many states as the best one."""
+    return [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * max(counts.values())]
+
+
 def _spread(states: list[Spliced]) -> list[Spliced]:
-    """At most _GROUP of the states, evenly spaced."""
-    return states[:: len(states) // _GROUP or 1][:_GROUP]
+    """At most half a group of the states, evenly spaced."""
+    size = _GROUP // 2
+    return states[:: len(states) // size or 1][:size]

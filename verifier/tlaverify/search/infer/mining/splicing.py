@@ -6,7 +6,7 @@ counterexamples: it can precede the prover, and never replaces it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, field
 from random import Random
 from typing import Final
@@ -21,6 +21,8 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 _SECONDS_PER_TRY: Final = 0.001
 """Splicing ends early if the states are slower than this on average."""
+_MAX_CHANGES: Final = 30
+"""The random changes that are tried on a counterexample."""
 _MAX_POOL: Final = 2_500
 """Older states leave the pool, because each new lemma is evaluated in all of it."""
 _MAX_SUCCESSORS: Final = 25
@@ -93,6 +95,40 @@ class Splicer:
         self._pool = [*self._pool, *new][-_MAX_POOL:]
         return new
 
+    def vary(self, start: Spliced, invariant: Sequence[Term], target: Term, action: int) -> Spliced:
+        """Move a counterexample towards a random reachable state, as far as it stays a counterexample.
+
+        What still differs from that state is the cause.  So few true lemmas exclude the result by chance.
+        """
+        chance, satisfies, walks = self._chance, self._test(invariant), start.walks
+        donor, current = chance.choice(walks.states), start
+        end = METER.spent + _MAX_CHANGES * _SECONDS_PER_TRY * SECOND
+        causes = self.causes(target, [action])
+
+        def move_to(state: State) -> None:
+            nonlocal current
+            if state != current.state and METER.spent <= end:
+                charge(Operation.LEARNER_NODE, 2)
+                changed = Spliced(walks, state)
+                if satisfies(changed) and self.counterexamples(target, [changed], action):
+                    current = changed
+
+        def differences() -> list[int]:
+            return [place for place, value in enumerate(current.state) if value != donor[place]]
+
+        def copy(places: Container[int]) -> None:
+            move_to(
+                tuple(donor[place] if place in places else value for place, value in enumerate(current.state))
+            )
+
+        copy([place for place, variable in enumerate(self._system.variables) if variable not in causes])
+        for place in chance.sample(places := differences(), len(places)):
+            copy([place])
+        for _ in range(_MAX_CHANGES):
+            if places := differences():
+                move_to(self._mix_states(current.state, donor, places))
+        return current
+
     def _near(self, spliced: Spliced) -> tuple[Walks, State]:
         """The state itself, or one of its successors."""
         following = self._successors(spliced, self._chance.randrange(len(self._system.actions)))
@@ -156,7 +192,7 @@ class Splicer:
         for spliced in states:
             following = self._successors(spliced, action)
             if following is not None and key not in spliced.breaks:
-                charge(Operation.LEARNER_NODE, 1 + len(following) // 4)
+                charge(Operation.LEARNER_NODE, 1 + len(following) // 8)
                 spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
             if undefined if following is None else spliced.breaks[key]:
                 found.append(spliced)

@@ -8,8 +8,10 @@ from itertools import cycle, islice
 from random import Random
 from typing import Any, Final
 
-from tlaverify.kernel.meter import METER, SECOND
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.meter import METER, SECOND, Operation, charge
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.constants import small_instances
@@ -27,7 +29,9 @@ FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
 _STATES: Final = 700
 _SECONDS: Final = 0.6
 """The walks in one instance end at this number of states or of nominal seconds."""
-_WALK_STEPS: Final = 80
+_WALK_STEPS: Final = (20, 40, 80, 120)
+"""Short walks find the corner cases of small values, and long ones reach late phases."""
+_BIASES: Final = (1, 2, 3, 7)
 _MAX_INITIAL: Final = 200
 _ITERATIONS: Final = 20_000
 _ANSWERS: Final = 20
@@ -43,14 +47,14 @@ _LARGER: Final = ((2, 7), (5, 3), (12, 12))
 class Walks:
     """Reachable states of one instance, and the evaluation of terms in any of its states."""
 
-    def __init__(self, instance: Instance, known: Sequence[State] = ()) -> None:
+    def __init__(self, instance: Instance, known: Sequence[State] = (), seed: int = 1) -> None:
         self.instance: Final = instance
         self.states: Final = list(known)
         self._known: Final = set(known)
         self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
         self._tests: Final[dict[Term, Callable[[State], bool]]] = {}
         self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
-        self._chance: Final = Random(1)
+        self._chance: Final = Random(seed)
 
     def walk(self, states: int = _STATES, seconds: float = _SECONDS) -> None:
         """Add up to ``states`` new states.  Raises one of FAILURES if the initial states cannot be listed."""
@@ -63,11 +67,19 @@ class Walks:
                 break
             self._walk_from(self._chance.choice(initial), end)
 
+    def further(self) -> Walks:
+        """Other walks in the same instance, with more states."""
+        walks = Walks(self.instance, seed=2)
+        with suppress(*FAILURES):
+            walks.walk(4 * _STATES)
+        return walks
+
     def _walk_from(self, state: State, end: float) -> None:
         # Each walk has its own favourite actions, so that some get deep into each part of the specification
         # (Groce et al., "Swarm testing", 2012).
-        weights = [self._chance.choice((1, 1, 8)) for _ in self._actions]
-        for _ in range(_WALK_STEPS):
+        bias = self._chance.choice(_BIASES)
+        weights = [self._chance.choice((1, 1, bias, bias * bias)) for _ in self._actions]
+        for _ in range(self._chance.choice(_WALK_STEPS)):
             if state not in self._known:
                 self._known.add(state)
                 self.states.append(state)
@@ -82,9 +94,14 @@ class Walks:
         """The successors under one action; None if it cannot be evaluated in this state."""
         self.instance.allow(_ITERATIONS, _ANSWERS)
         try:
-            return self._actions[action](state)
+            found = self._actions[action](state)
+        except OutOfSteps:
+            charge(Operation.EVALUATION, 5 * _ITERATIONS)  # such loops build a function in each round
+            return None
         except FAILURES:
             return None
+        charge(Operation.EVALUATION, 5 * len(found))
+        return found
 
     def evaluator(self, term: Term, parameters: Sequence[Symbol]) -> Callable[..., Value | None]:
         """A function of a state and the parameters.  It returns None if the term has no explicit value."""
@@ -94,8 +111,16 @@ class Walks:
         except FAILURES:
             return lambda *_: None
 
+        # Looking up a path takes less time than the loop of the caller, who pays for that.
+        is_path = not any(
+            isinstance(part, Bind)
+            for whole in reached([term], instance.system.own)
+            for part in subterms(whole)
+        )
+
         def evaluate(*arguments: Any) -> Value | None:
-            instance.count_calls(function)
+            if not is_path:
+                instance.count_calls(function)
             try:
                 value = function(*arguments)
             except FAILURES:
@@ -156,7 +181,7 @@ def evidence(problem: Problem) -> list[Walks]:
     if (model := problem.model) is not None:
         with suppress(*FAILURES):
             known = [tuple(state[v] for v in system.variables) for state in model.states]
-            found.append(Walks(_instance(problem, model.constants), known[:: len(known) // _STATES + 1]))
+            found.append(Walks(instance_of(problem, model.constants), known[:: len(known) // _STATES + 1]))
             found[-1].walk()
     for switch, (sets, numbers) in enumerate(_SIZES, 1):
         if switch > 2 and sum(len(walks.states) for walks in found) > 2 * _STATES:
@@ -192,10 +217,11 @@ def _resized(problem: Problem, sets: Iterator[int], numbers: Iterator[int], swit
             sizes[constant] = next(numbers)
         elif isinstance(value, frozenset) and _is_flat(value):
             sizes[constant] = next(sets)
-    return _instance(problem, small_instances(problem.system, 2, sizes=sizes)[0].constants)
+    return instance_of(problem, small_instances(problem.system, 2, sizes=sizes)[0].constants)
 
 
-def _instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
+def instance_of(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
+    """The instance for walks with these constants."""
     return Instance(problem.system, constants, reach=Reach(range(_REACH), 2), in_order=True)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
@@ -141,11 +141,11 @@ class ProofChecker:
         return replace(first, budget=self.effort * options.budget / _TYPED_SHARE, encodings=("typed-def",))
 
     def check(
-        self, plan: ProofPlan, extended: ProofModule | None = None, only: Container[StepKey] | None = None
+        self, plan: ProofPlan, extended: ProofModule | None = None, only: Sequence[StepKey] | None = None
     ) -> Checked:
         """Check the proof exactly as planned, or a module that has further theorems after it.
 
-        only  the steps to check; the others are NOT_TRIED.
+        only  the steps to check, in this order; the others are NOT_TRIED.
 
         Raises NotSearched if its text is invalid. A first pass raises KeyboardInterrupt after Ctrl-C.
         """
@@ -156,6 +156,8 @@ class ProofChecker:
         options = self.options(bool(cites_sizes or plan.large_helpers) or is_about_sizes(plan))
         on_result = self.on_result if self.effort == 1 else lambda _: None
         chosen = [i for i, o in enumerate(obligations) if only is None or proof.keys.get(o.step) in only]
+        if only is not None:
+            chosen.sort(key=lambda i: only.index(proof.keys[obligations[i].step]))
         cached = {i: r for i in chosen if (r := self.obligations.known(obligations[i], options))}
         groups = [todo := [i for i in chosen if i not in cached]]
         if plan.states:
@@ -230,7 +232,7 @@ def in_batches(indices: list[int]) -> list[list[int]]:
     """Split the list into growing batches, because a proof that fails usually fails early."""
     batches, start = [], 0
     while start < len(indices):
-        end = start + max(2, start // 2)
+        end = start + max(1, start // 2)
         batches.append(indices[start:end])
         start = end
     return batches

@@ -83,8 +83,11 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     }
 
 
-def with_first_facts(plan: ProofPlan) -> ProofPlan:
-    """Choose the facts of each step that cites none yet."""
+def with_first_facts(plan: ProofPlan, for_premises: bool = True) -> ProofPlan:
+    """Choose the facts of each step that cites none yet.
+
+    for_premises  whether it matters what the premises count.  Most premises of a plain proof are unused.
+    """
     conjuncts, definitions = (*plan.invariant.conjuncts, *plan.step_goals), plan.problem.system.definitions
     counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
     adding = {c.name for c in conjuncts if sums_in([c.formula], definitions)}
@@ -98,7 +101,10 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
 
     for c in conjuncts:
         initiation = facts_for({c.name})
-        consecution = facts_for({c.name, *c.needs}, ("TwoElements",) if assumes_two else ())
+        consecution = facts_for(
+            {c.name, *c.needs} if for_premises or adding else {c.name},
+            ("TwoElements",) if assumes_two else (),
+        )
         for key, facts in (
             (StepKey("initiation", c.name), initiation),
             (StepKey("consecution", c.name), consecution),

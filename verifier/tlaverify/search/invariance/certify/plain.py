@@ -6,11 +6,11 @@ no variant works, because the caller will then change the invariant.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.certify.check import Checked, ProofChecker, is_cut_short
 from tlaverify.search.invariance.certify.finite_sets import with_first_facts
 from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
@@ -21,8 +21,10 @@ from tlaverify.solvers.schedule.result import Result
 _WHOLE_EFFORT: Final = 0.15
 _ACTION_EFFORT: Final = 0.3
 _UNTYPED_EFFORT: Final = 0.1
-_ALL_PASSES_EFFORT: Final = 0.6
+_ALL_PASSES_EFFORT: Final = 0.4
 """Shares of the prover's budget: for all actions at once, one action, the untyped encoding and all passes."""
+_SLOW_FAILURE: Final = 0.7
+"""A step for all actions encodes them all before it fails.  After a failure this slow, none is tried."""
 
 
 class PlainProver:
@@ -35,8 +37,11 @@ class PlainProver:
         self._quick: Final = replace(brief, effort=_ACTION_EFFORT, first_pass=True)
         self._untyped: Final = replace(brief, effort=_UNTYPED_EFFORT, encodings=("untyped",))
         self._thorough: Final = replace(brief, effort=_ALL_PASSES_EFFORT)
-        self._failed: Final[dict[Term, int | None]] = {}
+        self._failed: Final[dict[str, int | None]] = {}
         """For each conjunct that has failed, the number of the action.  It is checked first the next time."""
+        self._blame: Final = Counter[int | None]()
+        """How often each action has failed.  The same few actions fail for most conjuncts."""
+        self._splits_at_once = False
         self._is_thorough = False
         self._helpers = Helpers.EQUATIONS
         """The treatment that has last saved a step from running out of resources."""
@@ -53,15 +58,14 @@ class PlainProver:
             self._is_thorough = False
 
     def _check(self, plan: ProofPlan) -> Checked | StepKey:
-        plan = with_first_facts(plan)
+        plan = with_first_facts(plan, for_premises=False)
         invariant = plan.invariant
         # The goal fails most often, and then the work on its lemmas would be wasted.
         conjuncts = dict.fromkeys((invariant.goal, *invariant.lemmas, invariant.types))
-        for conjunct in sorted(conjuncts, key=lambda c: c.formula not in self._failed):
+        for conjunct in sorted(conjuncts, key=lambda c: c.name not in self._failed):
             is_done = conjunct.earlier or plan.step(StepKey("initiation", conjunct.name)).helpers
             found = plan if is_done else self.prove_conjunct(plan, conjunct)
             if isinstance(found, StepKey):
-                self._failed[conjunct.formula] = found.case
                 return found
             plan = found
         checked = self._checker.check(plan)
@@ -78,17 +82,21 @@ class PlainProver:
         if actions < 2 or (plan.implied and conjunct.name == plan.invariant.goal.name):
             return self._prove_steps(found, [whole])
         plan = found.with_steps([whole], helpers=self._helpers)
-        suspect = self._failed.pop(conjunct.formula, None)
-        if suspect is None and not self._failures(plan, [whole], self._whole):
-            return plan
-        cases = [whole._replace(case=number) for number in range(1, actions + 1)]
+        if conjunct.name not in self._failed and not self._splits_at_once:
+            if not (failures := self._failures(plan, [whole], self._whole)):
+                return plan
+            self._splits_at_once = failures[whole].work > _SLOW_FAILURE
+        numbers = sorted(
+            range(1, actions + 1), key=lambda n: (n != self._failed.get(conjunct.name), -self._blame[n])
+        )
+        cases = [whole._replace(case=number) for number in numbers]
         plan = plan.with_steps([whole], split=True).with_steps(cases, facts=plan.step(whole).facts)
-        if suspect is not None:
-            found = self._prove_steps(plan, [cases.pop(suspect - 1)])
-            if isinstance(found, StepKey):
-                return found
-            plan = found
-        return self._prove_steps(plan, cases)
+        found = self._prove_steps(plan, cases)
+        self._failed.pop(conjunct.name, None)
+        if isinstance(found, StepKey):
+            self._failed[conjunct.name] = found.case
+            self._blame[found.case] += 1
+        return found
 
     def proves_briefly(self, plan: ProofPlan, key: StepKey) -> bool:
         """Check a single step, without variants."""
@@ -98,17 +106,20 @@ class PlainProver:
     def _prove_steps(self, plan: ProofPlan, keys: list[StepKey]) -> ProofPlan | StepKey:
         while keys:
             plan = plan.with_steps(keys, helpers=self._helpers)
-            failures = self._failures(plan, keys, self._quick)
+            checked = self._quick.check(plan, only=keys)
+            proved = {*keys} - {checked.keys.get(result.step) for result in checked.unproved}
+            failures = {checked.keys[result.step]: result for result in checked.failed}
             if not failures:
                 break
-            key, result = next(iter(failures.items()))
+            key = next(key for key in keys if key in failures)
+            result = failures[key]
             step = self._working_variant(plan, key, result)
             if step is None:
                 return key
             if is_cut_short(result) and step.helpers is Helpers.SETS_HIDDEN:
                 self._helpers = step.helpers
             plan = replace(plan, steps={**plan.steps, key: step})
-            keys = keys[keys.index(key) + 1 :]
+            keys = [other for other in keys if other != key and other not in proved]
         return plan
 
     def _working_variant(self, plan: ProofPlan, key: StepKey, result: Result) -> StepPlan | None:

@@ -12,7 +12,9 @@ from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
-from tlaverify.kernel.term import Symbol, Term, conjunction
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
+from tlaverify.search.engine.turns import without_checkpoints
 from tlaverify.search.infer.mining.paths import Path
 from tlaverify.search.infer.mining.selection import TRIES, Mine
 from tlaverify.search.infer.problem.dependencies import dependencies_of
@@ -55,6 +57,14 @@ def _without_type(path: Path) -> tuple[_Candidate, ...]:
     return (*_shape(path), *(candidate for part in path.parts for candidate in _candidates(part)))
 
 
+def _domains(path: Path) -> tuple[_Candidate, ...]:
+    """The shapes of functions and records, without those in sets and sequences."""
+    if path.shape is not None and any(is_builtin(term, "Seq") for term in subterms(path.shape)):
+        return ()
+    parts = (part for part in path.parts if is_builtin(part.term, "APPLY"))
+    return (*_shape(path), *(candidate for part in parts for candidate in _domains(part)))
+
+
 def _shape(path: Path) -> tuple[_Candidate, ...]:
     return () if path.shape is None else (_Candidate(path, path.shape),)
 
@@ -65,10 +75,17 @@ class Shapes:
     facts    the proved facts.
     demoted  for each variable whose type is not among them, ever weaker facts that lemmas may make provable.
     unproved  the facts for which the prover has failed, here or for other variables of the same system.
+    only_domains  whether to leave out all types.
     """
 
     def __init__(
-        self, mine: Mine, problem: Problem, read: set[Symbol], prover: PlainProver, unproved: set[Term]
+        self,
+        mine: Mine,
+        problem: Problem,
+        read: set[Symbol],
+        prover: PlainProver,
+        unproved: set[Term],
+        only_domains: bool = False,
     ) -> None:
         self.mine: Final = mine
         self.prover: Final = prover
@@ -77,36 +94,61 @@ class Shapes:
         self.demoted: Final[dict[Symbol, list[Term]]] = {}
         self.unproved: Final = unproved
         self._problem: Final = replace(problem, plain=None, steps=())
+        self._adopted: Typing | None = None
         self._steps: dict[StepKey, StepPlan] = {}
         paths = [path for variable, path in mine.paths.roots.items() if variable in read]
-        candidates = [candidate for path in paths for candidate in _candidates(path)]
+        self._only_domains: Final = only_domains
+        first = _domains if only_domains else _candidates
+        self._candidates = [candidate for path in paths for candidate in first(path)]
+        self.is_complete = False
         mine.splicer.splice([], read, 2 * TRIES)
-        while candidates:
+
+    def complete(self) -> None:
+        """Weaken the candidates until they are proved.  Several goals may do this in turns."""
+        while not self.is_complete:
+            with without_checkpoints():
+                if not self._weaken():
+                    self._conclude()
             checkpoint()
-            if false := self._refuted(candidates):
-                candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
-                copies = self._copies_of(false, candidates)
-                candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
-                continue
-            failed = [c for c in candidates if c.formula in unproved] or self._unproved(candidates)
-            if not failed:
-                break
-            self.unproved.update(candidate.formula for candidate in failed)
-            # Without its shape, nothing can be proved about the parts of a value.
-            lost = {part for c in failed if c.formula == c.path.shape for part in c.path.descendants()}
-            candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
-            candidates = [candidate for candidate in candidates if candidate.path not in lost]
-        self.facts = [candidate.formula for candidate in candidates]
-        for variable, path in mine.paths.roots.items():
-            if path not in paths:
+
+    def _weaken(self) -> bool:
+        """Replace the candidates that fail.  Returns False if none does."""
+        if not (candidates := self._candidates):
+            return False
+        if false := self._refuted(candidates):
+            candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
+            copies = self._copies_of(false, candidates)
+            self._candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
+            return True
+        failed = [c for c in candidates if c.formula in self.unproved] or self._unproved(candidates)
+        self.unproved.update(candidate.formula for candidate in failed)
+        # Without its shape, nothing can be proved about the parts of a value.
+        lost = {part for c in failed if c.formula == c.path.shape for part in c.path.descendants()}
+        candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
+        self._candidates = [candidate for candidate in candidates if candidate.path not in lost]
+        return bool(failed)
+
+    def _conclude(self) -> None:
+        self.facts, self.is_complete = [candidate.formula for candidate in self._candidates], True
+        if self._only_domains:
+            return
+        for variable, path in self.mine.paths.roots.items():
+            if variable not in self.read:
                 self.demoted[variable] = [*path.type_facts(), *filter(None, [path.shape])]
             elif (types := path.type_facts()) and set(types).isdisjoint(self.facts):
                 self.demoted[variable] = types[-1:]
                 if not self.unproved.isdisjoint(types):
                     self.unproved.update(types)
 
+    def adopt(self, typing: Typing) -> None:
+        """Take a proved type invariant for all variables instead of the candidates."""
+        self._adopted, self.facts, self.is_complete = typing, [typing.formula], True
+        self.read.update(typing.types)
+
     def typing(self) -> Typing:
         """The proved facts as a type invariant."""
+        if self._adopted is not None:
+            return self._adopted
         formula = conjunction(self.facts)
         found = typing_of(self._problem.system, formula, "")
         return Typing({} if found is None else found.types, formula)

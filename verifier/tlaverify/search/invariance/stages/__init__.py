@@ -1,5 +1,6 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
+    as_consequence        the property follows from proved ones; tried again whenever more is proved
     without_lemmas        the property with its types, or with other invariants' lemmas
     with_mined_lemmas     shapes and lemmas from random walks; early or late, depending on the types (ADR 055)
     with_fewer_types      the property without the types that are not inductive
@@ -43,6 +44,7 @@ from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
+    as_consequence,
     by_enumeration,
     with_fewer_types,
     with_hints,
@@ -66,19 +68,22 @@ _LONG_SEARCHES: Final = (
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
-_LEARNER_SECONDS: Final = 10.0
-"""If the learner needs more nominal seconds, it may be enumerating clumsy lemmas, so mining gets a turn."""
 
 
 def _learn_or_mine(run: InferenceRun) -> Inference | None:
-    deadline = seconds_spent() + _LEARNER_SECONDS
+    counted = seconds_spent()
 
     def is_late() -> bool:
-        return run.problem.model is not None and seconds_spent() > deadline
+        nonlocal counted
+        run.shared.learning += seconds_spent() - counted
+        counted = seconds_spent()
+        return run.problem.model is not None and run.shared.learns_slowly
 
     found = _begin_general(run, is_late=is_late)
     if found is None and is_late():
         return with_mined_lemmas(run) or _begin_general(run)
+    if found is not None:
+        run.shared.learning = 0.0
     return found
 
 
@@ -142,7 +147,7 @@ def infer(
     result: Inference | None = None
     try:
         for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):
-            if (result := stage(run)) is not None:
+            if (result := as_consequence(run) or stage(run)) is not None:
                 break
     except Violated as violated:
         return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))

@@ -3,46 +3,63 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
-from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause, without_checkpoints
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
-from tlaverify.search.infer.learn.written import lemma_of, written_predicates
+from tlaverify.search.infer.learn.written import lemma_of, true_definitions, written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
-from tlaverify.search.infer.mining.walks import evidence, larger_instances
+from tlaverify.search.infer.mining.solved import solve_counterexample
+from tlaverify.search.infer.mining.walks import Walks, evidence, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.invariance.certify.check import Checked
-from tlaverify.search.invariance.certify.helpers import written_size
 from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import StepKey
 from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.outcome import Inference, Synthesised
 from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.stages.without_search import as_consequence, with_own_predicates
 
-_SMALL_NODES: Final = 400
-"""A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
+_OWN_LEMMAS: Final = 3
+"""Many modules have one or two invariants that their model does not check."""
 _MAX_PROOFS: Final = 10
 """How often the prover may reject an invariant before the stage gives up."""
 
 
-def with_mined_lemmas_first(run: InferenceRun) -> Synthesised | None:
+def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:
     """Mine before the learner starts, if its circuits would be impossible, huge, or based on doubtful types.
 
     Otherwise the learner is better, because it misses no counterexample in a small instance.  So it is
     without a TLC model, because the walks are then poor evidence.
     """
-    problem, typing, system = run.problem, run.problem.typing, run.problem.system
+    problem, typing = run.problem, run.problem.typing
     if problem.model is None:
         return None
     is_open = typing.formula in run.shared.open_types and not run.shared.proved.find(typing.formula)
-    is_large = written_size(system.next, system.own, ()) > _SMALL_NODES
-    if typing.missing or run.plan().large_helpers or (is_large and (is_open or not typing.name)):
-        return with_mined_lemmas(run)
+    if (
+        typing.missing
+        or run.shared.learns_slowly
+        or run.plan().large_helpers
+        or (run.is_large and (is_open or not typing.name))
+    ):
+        found = with_own_predicates(run) if _has_own_lemmas(run) else None
+        return found or with_mined_lemmas(run)
     return None
+
+
+def _has_own_lemmas(run: InferenceRun) -> bool:
+    """Whether the module defines several true predicates, but checks few.  They are meant for a proof."""
+    problem, system = run.problem, run.problem.system
+    used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
+    unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
+    if len(unused) < _OWN_LEMMAS or len(problem.related) >= _OWN_LEMMAS:
+        return False
+    return sum(term.op in unused for term in true_definitions(run.few().instances(problem))) >= _OWN_LEMMAS
 
 
 def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:
@@ -58,24 +75,47 @@ def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:
         walks.check(run.problem.goal)
     if not shapes.mine.is_true(run.problem.searched):  # it has no value in some state
         return None
-    found = _Miner(run, shapes).prove()
-    if found is None:
-        with_larger_constants(run)
-    return found
+    with_larger_constants(run)
+    if not shapes.is_complete and (found := _with_domains(run, shapes)) is not None:
+        return found
+    pause(Cost.SEARCH)
+    shapes.complete()
+    return as_consequence(run) or _Miner(run, shapes).prove()
+
+
+def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
+    """Prove a goal that seems inductive from the domains of its own functions.
+
+    The types of the variables that it depends on can take ten times longer to prove.
+    """
+    problem, shared = run.problem, run.shared
+    if not FactSelection(whole.mine, problem.searched, shared.proved.statements, {}, ()).is_inductive():
+        return None
+    own = frozenset(variables_in(problem.searched, problem.system.definitions))
+    if own not in shared.domains:
+        shared.domains[own] = Shapes(whole.mine, problem, set(own), whole.prover, set(), only_domains=True)
+    shared.domains[own].complete()
+    return _Miner(run, shared.domains[own]).prove_without_new_lemmas()
 
 
 def _shapes(run: InferenceRun) -> Shapes | None:
     """The shapes of the variables from which the goal's are computed; None if no instance can be explored."""
     problem, shared = run.problem, run.shared
     read = dependencies_of(problem.system).closure(variables_in(problem.searched, problem.system.definitions))
-    if known := next((shapes for shapes in shared.shapes if read <= shapes.read), None):
+    # The shapes of many more variables may take much longer than one's own.
+    usable = (s for s in shared.shapes if read <= s.read and (s.is_complete or len(s.read) <= len(read) + 2))
+    if known := max(usable, key=lambda shapes: shapes.is_complete, default=None):
         return known
     if shared.mine is None:
         if not (walks := evidence(problem)):
             return None
-        shared.mine = Mine(walks, problem.related or (problem.searched,), written_predicates(problem))
+        shared.mine = Mine(
+            walks, problem.related or (problem.searched,), written_predicates(problem), _larger(run)
+        )
     shared.prover = shared.prover or PlainProver(run.checker)
     shapes = Shapes(shared.mine, problem, read, shared.prover, shared.unproved)
+    if shared.typing is not None:
+        shapes.adopt(shared.typing)
     shared.shapes.append(shapes)
     return shapes
 
@@ -99,16 +139,22 @@ class _Miner:
         for _ in range(_MAX_PROOFS):
             if not selection.complete():
                 return None
+            if (implied := as_consequence(self._run)) is not None:  # other goals have had turns meanwhile
+                return implied
             with without_checkpoints():  # or another proof may take the names of its lemmas
                 found = self._check()
             if isinstance(found, Synthesised):
                 return found
-            with_larger_constants(
-                self._run
-            )  # the step may be false, because a lemma holds only for small ones
             if not self._react(*found):
                 return None
         return None
+
+    def prove_without_new_lemmas(self) -> Synthesised | None:
+        goal = self._problem.searched
+        self._selection.require(goal, self._selection.unused_proved(goal))
+        with without_checkpoints():
+            found = self._check()
+        return found if isinstance(found, Synthesised) else None
 
     def _react(self, target: Term, step: StepKey) -> bool:
         """Change the invariant after a step for the target has failed.  Returns False if nothing helps."""
@@ -132,16 +178,20 @@ class _Miner:
 
     def _add_lemmas(self, target: Term, step: StepKey) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
-        selection = self._selection
+        selection, action = self._selection, step.case - 1 if step.case else None
         if proved := selection.unused_proved(target):
             selection.require(target, proved)
             return True
         before = selection.lemmas
         selection.banned.difference_update(self._postponed)
         self._postponed = set()
-        return selection.lemmas != before or selection.strengthen(
-            target, step.case - 1 if step.case else None
-        )
+        if selection.lemmas != before or selection.strengthen(target, action):
+            return True
+        if action is None:
+            return False
+        where = self._run.checker.prover.pool.open_context
+        solve = partial(solve_counterexample, self._problem, target=target, action=action, where=where)
+        return selection.learn_from(target, action, solve)
 
     def _check(self) -> Synthesised | tuple[Term, StepKey]:
         """The proof of the selected invariant, or else a conjunct and its failing step."""
@@ -170,7 +220,11 @@ def with_larger_constants(run: InferenceRun) -> None:
     """Look for a violation with larger constants, which the user's model would miss.  Raises Violated."""
     pause(Cost.WRITTEN)
     run.on_status("walking with larger constants")
+    for walks in _larger(run):
+        walks.check(run.problem.goal)
+
+
+def _larger(run: InferenceRun) -> list[Walks]:
     if run.shared.larger is None:
         run.shared.larger = list(larger_instances(run.problem))
-    for walks in run.shared.larger:
-        walks.check(run.problem.goal)
+    return run.shared.larger

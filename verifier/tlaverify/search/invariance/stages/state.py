@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
@@ -23,12 +23,14 @@ from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.certify.helpers import is_large
 from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
 from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 
 _FIRST_MINED: Final = 1_000_000
+_LEARNER_SECONDS: Final = 8.0
 
 
 @dataclass
@@ -37,8 +39,10 @@ class SharedState:
 
     open_types  the type invariants that the prover did not find inductive.
     failed      whether a proof without lemmas has failed.
+    learning    the nominal seconds of the learner's first turns since it has last proved a goal.
     typing      a proved type invariant for all variables.
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
+    domains     the same, with only the domains of functions.
     mine, prover, unproved  what all ``shapes`` share.
     larger      the walks with larger constants, once a goal has needed them.
     """
@@ -47,7 +51,9 @@ class SharedState:
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
     failed: bool = False
+    learning: float = 0.0
     shapes: list[Shapes] = field(default_factory=list)
+    domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
     prover: PlainProver | None = None
     unproved: set[Term] = field(default_factory=set)
@@ -55,6 +61,11 @@ class SharedState:
     _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
+
+    @property
+    def learns_slowly(self) -> bool:
+        """Whether the learner may be enumerating clumsy lemmas, so that mining should get a turn."""
+        return self.learning > _LEARNER_SECONDS
 
     def add(self, result: Synthesised) -> None:
         """Record a complete proof."""
@@ -104,6 +115,7 @@ class InferenceRun:
     """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
 
     widened    whether the types had to be widened, because steps may leave their intervals.
+    implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     mined_with  the number of proved lemmas when mining was last tried; None if it was not.
     given_types  the original types, if the stage ``with_other_types`` has yet to try to repair them.
     unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
@@ -124,6 +136,7 @@ class InferenceRun:
     small: Problem | None
     shared: SharedState
     widened: bool = False
+    implied_by: int = 0
     mined_with: int | None = None
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
@@ -139,6 +152,10 @@ class InferenceRun:
     def awaits_mining(self) -> bool:
         """Whether a later stage will mine lemmas from the states of a TLC model."""
         return self.problem.model is not None and self.mined_with is None and not self.problem.steps
+
+    @cached_property
+    def is_large(self) -> bool:
+        return is_large(self.problem.system)
 
     def few(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""

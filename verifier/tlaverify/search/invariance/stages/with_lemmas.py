@@ -66,20 +66,20 @@ def take_turn(
     """
     strategy = STRATEGIES[name]
     for variant in range(len(run.variants)):
-        if is_late():
-            return None
         key = name, variant
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
         else:
             pause(Cost.LONG_SEARCH)
+        if is_late():
+            return None
         try:
             if key not in run.syntheses and variant not in run.closed:
                 run.syntheses[key] = None
                 run.syntheses[key] = _start(run, strategy, run.variants[variant])
                 if run.syntheses[key] and strategy.reported and (missing := list(false_without(run.problem))):
                     return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
-            if (synthesis := run.syntheses.get(key)) is None:
+            if (synthesis := run.syntheses.get(key)) is None or is_late():
                 continue
             result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf, is_late)
             if result is None:

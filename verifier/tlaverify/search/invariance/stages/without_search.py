@@ -35,7 +35,8 @@ from tlaverify.search.invariance.certify.check import (
     is_cut_short,
 )
 from tlaverify.search.invariance.certify.few_states import few_states
-from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, goal_of
+from tlaverify.search.invariance.certify.finite_sets import with_first_facts
+from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, goal_of
 from tlaverify.search.invariance.certify.repairs import (
     FailedProof,
     check_first_pass,
@@ -59,8 +60,6 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
     """Prove the property with its types alone, which suffices for a third of all properties."""
     shared = run.shared
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
-    if (implied := _from_earlier_proofs(run)) is not None:
-        return implied
     types = problem.typing.formula
     # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
     doubted = bool(shared.open_types or shared.proved.lemmas) and run.few().has_circuit
@@ -68,7 +67,9 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
         types not in shared.open_types or shared.proved.find(types)
     ):
         checked = _first_pass(run)
-        if checked.loses_types and (corollaries := extremum_corollaries(problem, run.checker.prover)):
+        # In a large model, the shapes of the mining stage are cheaper than another failure.
+        is_worthwhile = checked.loses_types and not (run.awaits_mining and run.plan().large_helpers)
+        if is_worthwhile and (corollaries := extremum_corollaries(problem, run.checker.prover)):
             problem = run.problem = replace(problem, typing=replace(problem.typing, corollaries=corollaries))
             checked = _first_pass(run)
         if not checked.unproved:
@@ -82,8 +83,6 @@ def with_fewer_types(run: InferenceRun) -> Synthesised | None:
     """Prove the property without the types that are not inductive, and prepare the types for the learner."""
     problem, shared = run.problem, run.shared
     types = problem.typing.formula
-    if (implied := _from_earlier_proofs(run)) is not None:
-        return implied
     is_open_type = types in shared.open_types and not shared.proved.find(types)
     if is_open_type and (own := _with_own_types(run)) is not None:
         return own
@@ -121,6 +120,45 @@ def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
     checked = check_first_pass(
         replace(plan, invariant=invariant, implied=not invariant.goal.earlier), run.checker
     )
+    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
+
+
+def as_consequence(run: InferenceRun) -> Synthesised | None:
+    """Prove that the proved conjuncts imply the goal.  This needs no action, so it is the cheapest proof."""
+    problem, proved = run.problem, run.shared.proved
+    if (found := _from_earlier_proofs(run)) is not None:
+        return found
+    definitions = problem.system.definitions
+    own = set(variables_in(problem.searched, definitions))
+    read = {
+        name: own.intersection(variables_in(c.formula, definitions)) for name, c in proved.by_name.items()
+    }
+    known = tuple(c for c in proved.by_name.values() if read[c.name])
+    if problem.steps or len(known) == run.implied_by or own != set().union(*read.values()):
+        return None
+    run.implied_by = len(known)
+    plan, checker = run.plan(), replace(run.checker, effort=_PLAIN_EFFORT)
+    key = StepKey("consecution", plan.invariant.goal.name)
+
+    def planned(conjuncts: Sequence[Conjunct]) -> ProofPlan:
+        assert conjuncts[0].earlier is not None
+        types = proved.by_name[conjuncts[0].earlier.types]
+        lemmas = tuple(c for c in conjuncts if c is not types)
+        return replace(
+            plan, invariant=replace(plan.invariant, types=types, lemmas=lemmas, corollaries=()), implied=True
+        )
+
+    def suffice(conjuncts: Sequence[Conjunct]) -> bool:
+        return (
+            not replace(checker, first_pass=True)
+            .check(with_first_facts(planned(conjuncts)), only=[key])
+            .failed
+        )
+
+    if plan.invariant.goal.earlier or not suffice(known):
+        return None
+    single = next(([c] for c in known if read[c.name] == own and suffice([c])), None)
+    checked = check_first_pass(planned(single or known), checker)
     return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
 
 
@@ -171,8 +209,11 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesis
 
 
 def _first_pass(run: InferenceRun, problem: Problem | None = None) -> Checked:
-    """Once a proof has failed, the next ones cite all assumptions at once, so that each fails only once."""
-    plan = replace(run.plan(problem), optional=frozenset(() if run.shared.failed else run.problem.from_model))
+    """If failures are likely or slow, the proof cites all assumptions at once, so that it fails only once."""
+    plan = replace(
+        run.plan(problem),
+        optional=frozenset(() if run.shared.failed or run.is_large else run.problem.from_model),
+    )
     checked = check_first_pass(plan, replace(run.checker, effort=_PLAIN_EFFORT))
     run.shared.failed |= bool(checked.unproved)
     return checked

@@ -1,0 +1,81 @@
+"""Terms that the specification computes with, and that are no paths: ``mem[addr[p]]``, ``ends[n] + Skew``.
+
+The pre-image of a goal under an action consists of such terms, so its lemmas often need them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.term import Apply, Bound, Level, Term, builtin, is_builtin_of, ref
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.units import TermUnits
+from tlaverify.search.infer.grammar.walk import Domains, walk
+from tlaverify.search.infer.mining.paths import Paths
+
+_MAX_NODES: Final = 9
+_MAX_TERMS: Final = 16
+"""The number of comparisons grows with the square of the number of terms."""
+
+
+def written_terms(
+    system: TransitionSystem, goals: Sequence[Term], paths: Paths, units: TermUnits
+) -> list[Term]:
+    """The first few such terms of the goals and the actions, with the bound variables of the paths."""
+    every = [path for root in paths.roots.values() for path in root.descendants()]
+    known, keys = {path.term for path in every}, {bound for path in every for bound in path.scope}
+    texts = [*goals, *(action.closed for action in system.actions)]
+    found: dict[Term, None] = {}
+    margins: dict[Term, None] = {}  # constants such as timeouts, which are added to the state
+    for term, domains in walk(texts, system.own, lambda _: True, lambda _: True):
+        if is_builtin_of(term, ("+", "-")) and variables_in(term, system.definitions):
+            margins.update(
+                dict.fromkeys(
+                    a
+                    for a in _summands(term)
+                    if isinstance(a, Apply) and a.op in system.constants and not a.args
+                )
+            )
+        if _is_small_value(term, system) and (renamed := _with_keys(term, domains, paths, keys)) is not None:
+            found[renamed] = None
+    numbers = [path for path in every if path.values and all(isinstance(v, int) for _, v in path.values)]
+    shifted = [
+        builtin("+", path.term, margin)
+        for margin in margins
+        for path in numbers
+        if units.unit(path.term, path.scope) is units.unit(margin, ())
+    ]
+    lookups = [term for term in found if term not in known]
+    return [*lookups[:_MAX_TERMS], *shifted[:_MAX_TERMS]]
+
+
+def _summands(term: Term) -> Iterator[Term]:
+    if is_builtin_of(term, ("+", "-")):
+        for argument in term.args:
+            yield from _summands(argument)
+    else:
+        yield term
+
+
+def _is_small_value(term: Term, system: TransitionSystem) -> bool:
+    if not is_builtin_of(term, ("APPLY", "Head")) or len([*subterms(term)]) > _MAX_NODES:
+        return False
+    return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
+
+
+def _with_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]) -> Term | None:
+    """Rename the bound variables to those of the paths; None if no path ranges over one of their domains."""
+    own = [symbol for symbol in domains if symbol in term.free]
+    sorts = {key.domain for key in keys}
+    if len(own) < len(term.free) or any(domains[symbol] not in sorts for symbol in own):
+        return None
+    scope: list[Bound] = []
+    for symbol in own:
+        scope.append(paths.key(domains[symbol], scope))
+    if not keys.issuperset(scope):
+        return None
+    return substitute(term, {symbol: ref(key.symbol) for symbol, key in zip(own, scope, strict=True)})
