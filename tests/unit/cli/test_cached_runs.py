@@ -145,7 +145,7 @@ def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Pat
     (project / "Main.tla").write_text(text, encoding="utf-8")
     cold, warm = verify(project, "all"), verify(project, "all", python=("-X", "importtime"))
     assert "DEF Half" in cold.stdout and "tree_sitter" not in warm.stderr
-    assert (warm.returncode, timeless(warm.stdout)) == (10, timeless(cold.stdout))
+    assert (warm.returncode, timeless(warm.stdout)) == (11, timeless(cold.stdout))
     (project / "Base.tla").write_text(BASE.replace("div 2", "div 4"), encoding="utf-8")
     changed, fresh = verify(project, "all"), verify(project, "all", "--no-cache")
     assert timeless(changed.stdout) == timeless(fresh.stdout) != timeless(cold.stdout)

@@ -44,9 +44,9 @@ def test_0_all_stable(verify) -> None:
     assert done.stderr == ""
 
 
-def test_10_one_that_fails_and_the_table(verify) -> None:
+def test_11_one_that_fails_and_the_table(verify) -> None:
     done = verify("stability", "Hard.tla", "--budget", "0.02", *FEW)
-    assert done.returncode == 10
+    assert done.returncode == 11
     lines = done.stdout.splitlines()
     assert lines[0].split() == ["proved", "z3", "units:", "min", "median", "max", "obligation"]
     assert lines[1].split()[:2] == ["unsolvable", "0/6"]
@@ -58,7 +58,7 @@ def test_10_one_that_fails_and_the_table(verify) -> None:
 def test_the_json_document_lists_the_variants(verify) -> None:
     done = verify("stability", "Hard.tla", "--budget", "0.02", "--json", *FEW)
     value = json.loads(done.stdout)
-    assert value["exit"] == done.returncode == 10
+    assert value["exit"] == done.returncode == 11
     assert value["variants"] == ["original", "reseed 1", "reseed 2", "shuffle 1", "shuffle 2", "rename 1"]
     assert value["summary"] == {
         "obligations": 2, "no_solver": 0, "omitted": 0, "error": 0,

@@ -96,7 +96,7 @@ def test_explain_reports_the_unproved_steps(
 def test_the_command_s_json(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     code = verify(["explain", f"{path}", "-k", "Lacks or Unsure", "--budget", "0.2", "--json"])
     document = json.loads(capsys.readouterr().out)
-    assert code == 10
+    assert code == 11
     explained = {e["id"]: e for e in document["explanations"]}
     assert explained["Stock!Lacks/goal"]["verdict"] == "unknown"
     assert explained["Stock!Lacks/goal"]["missing"] == {"facts": [], "definitions": ["Put"], "unproved": {}}

@@ -152,7 +152,7 @@ def test_the_command_writes_what_suffices_and_nothing_else(
 ) -> None:
     code = verify(["minimise", str(path), "--write", "--budget", "0.2", "--no-cache"])
     text = capsys.readouterr().out
-    assert code == 10  # Wrong is not proved
+    assert code == 11  # Wrong is not proved
     assert "Stock!Wrong/goal: not proved, left as it is" in text
     assert "not needed  MaxPos, Other, DEF Init" in text
     assert path.read_text(encoding="utf-8") == AFTER

@@ -39,7 +39,7 @@ def test_hints_make_queries_smaller_and_change_no_verdict(workspace, words):
 def test_a_step_that_becomes_false_is_not_proved_by_its_old_hint(workspace):
     workspace.edit("specs/Lock.tla", "held < Limit", "held <= Limit")
     code, verdicts, _ = outcomes(workspace, "ledger", "check")
-    assert code == 13
+    assert code == 10
     assert (code, verdicts) == outcomes(workspace, "ledger", "check", "--no-proof-hints")[:2]
 
 

@@ -83,7 +83,7 @@ def test_a_theorem_that_does_not_cover_a_check_hides_no_violation(project, name)
     old, new, false = UNCOVERED[name]
     project.edit(CFG, old, new)
     code, outcome, verdicts = gate(project)
-    assert (code, outcome, verdicts[false]) == (13, "false", "violated")
+    assert (code, outcome, verdicts[false]) == (10, "false", "violated")
 
 
 def test_an_assumption_that_only_a_replacement_makes_true_covers_nothing(project):
@@ -104,7 +104,7 @@ def test_a_theorem_about_a_copy_of_the_specification_covers_nothing(project):
 def test_no_ledger_excuses_a_violation(project):
     project.edit(CFG, "Bounded", "Bounded Init")
     before = project.state()
-    assert project.verify("ledger", "update").returncode == 13 and project.state() == before
+    assert project.verify("ledger", "update").returncode == 10 and project.state() == before
     assert project.verify("ledger", "update", "--accept-regressions").returncode == 10
     assert gate(project)[:2] == (10, "false")
 
@@ -136,14 +136,14 @@ def test_a_change_of_the_model_gives_13_until_it_is_accepted(project, name):
 
 
 def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
-    def said(*flags):
+    def said(*flags, code=13):
         done = project.verify("ledger", "check", *flags)
-        assert done.returncode == 13 and len((done.stdout + done.stderr).splitlines()) <= 25 * 2
+        assert done.returncode == code and len((done.stdout + done.stderr).splitlines()) <= 25 * 2
         return done.stdout
 
     project.edit(SPEC, "n < Top", "n <= Top")
-    assert "the property Bounded is now false, after 4 steps" in said()
-    assert said("--output-format", "github").startswith(f"::error file={SPEC},line=7,")
+    assert "the property Bounded is now false, after 4 steps" in said(code=10)
+    assert said("--output-format", "github", code=10).startswith(f"::error file={SPEC},line=7,")
     project.edit(SPEC, "n <= Top", "n < Top")
     project.edit(SPEC, "Next == Up", "Down == n > 0 /\\ n' = n - 1\nNext == Down \\/ Up")
     assert said().endswith("no violation was found, and the proof needs repair: verify repair\n")

@@ -191,7 +191,9 @@ def test_the_gate_stops(workspace, name):
     edit(workspace)
     before = workspace.state()
     done = workspace.verify("ledger", "check")
-    assert done.returncode == 13, done.stdout + done.stderr
+    assert done.returncode == (10 if name in ("guard weakened", "conjunct dropped") else 13), (
+        done.stdout + done.stderr
+    )
     for text in words:
         assert text in done.stdout
     assert "Traceback" not in done.stderr
@@ -235,21 +237,21 @@ def test_update_does_not_record_a_bug_and_the_gate_does_not_advise_it(workspace)
     before = workspace.state()
     workspace.edit(LOCK, "held < Limit", "held <= Limit")
     gate = workspace.verify("ledger", "check")
-    assert gate.returncode == 13 and "is now false" in gate.stdout
+    assert gate.returncode == 10 and "is now false" in gate.stdout
     assert "ledger update" not in gate.stdout + gate.stderr
     done = workspace.verify("ledger", "update")
-    assert done.returncode == 13 and "no ledger was written" in done.stdout
+    assert done.returncode == 10 and "no ledger was written" in done.stdout
     workspace.edit(LOCK, "held <= Limit", "held < Limit")
     assert workspace.state() == before
     workspace.edit(LOCK, "held < Limit", "held <= Limit")
-    assert workspace.verify("ledger", "check").returncode == 13
+    assert workspace.verify("ledger", "check").returncode == 10
     assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 10
 
 
 def test_an_annotation_stands_at_the_changed_action_with_the_counterexample(workspace):
     workspace.edit(LOCK, "held < Limit", "held <= Limit")
     done = workspace.verify("ledger", "check", "--output-format", "github", TLAVERIFY_BUDGET="1")
-    assert done.returncode == 13
+    assert done.returncode == 10
     line = next(one for one in done.stdout.splitlines() if "title=violated" in one)
     assert line.startswith("::error file=specs/Lock.tla,line=8,"), line
     assert "the property Bounded is now false" in line

@@ -58,7 +58,7 @@ def test_renamings_happen_at_once(folder: Folder) -> None:
 def test_a_false_theorem_stays(folder: Folder) -> None:
     folder.copy("disagreements/14-*")
     before = text_of("StairProof.tla")
-    assert folder.verify("ledger check") == 13
+    assert folder.verify("ledger check") == 10
     assert "the property Low is now false" in folder.output
     assert folder.verify("repair StairProof.tla --write") == 10
     assert "1. Jump: step' = 9" in folder.output and text_of("StairProof.tla") == before
@@ -76,7 +76,7 @@ Low == x \in 0..40"""
     assert folder.verify("infer M.tla --spec Other --write") == folder.gate() == 0
     before = text_of("MProof.tla")
     folder.edit("M.tla", " /\\ x < 40", "")
-    assert folder.verify("ledger check") == 13
+    assert folder.verify("ledger check") == 10
     assert "Low is now false, after 41 steps" in folder.output
     assert folder.verify("repair --write") == 10
     assert text_of("MProof.tla") == before

@@ -61,7 +61,7 @@ def test_infer_and_the_gate_agree(folder: Folder, kind: str, module: str, code: 
         ("09", "infer Boil.tla -p Boils", 10, "Spec of Boil.tla"),
         ("09", "infer Boil.tla -p Boils --config MCBoil.cfg", 0, "about MCSpec, not about Spec"),
         ("10", "infer Dial.tla --config Dial.toolbox/Model_1/MC.cfg", 10, "no deadlock violated"),
-        ("10", "ledger update", 13, "Model_1/Dial.tla differs from Dial.tla"),
+        ("10", "ledger update", 10, "Model_1/Dial.tla differs from Dial.tla"),
         ("10", "infer Dial.toolbox/Model_1/Dial.tla", 4, "which differs from"),
         ("12", "infer Meter.tla", 4, "Grows is an action, not a property"),
         ("12", "ledger update", 13, "Grows is an action, not a property"),
@@ -80,7 +80,7 @@ def test_a_proof_in_a_toolbox_folder_is_about_the_original(folder: Folder) -> No
     assert folder.verify("infer Dial.tla --config Dial.toolbox/Model_1/MC.cfg --write") == folder.gate() == 0
     assert "1 proved" in folder.output
     folder.edit("Dial.tla", "hand < N", "hand <= N")
-    assert folder.verify("ledger check") == 13 and "OnDial is now false" in folder.output
+    assert folder.verify("ledger check") == 10 and "OnDial is now false" in folder.output
 
 
 def test_init_and_next_do_not_take_the_fairness_from_a_named_property(folder: Folder) -> None:

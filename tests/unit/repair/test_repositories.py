@@ -63,7 +63,7 @@ def test_a_false_model_fails_the_gate_however_it_is_selected(
     write(name, MODEL.format("Small"))
     for paths in ((), ("C.tla", "P.tla")):
         capsys.readouterr()
-        assert run(["ledger", "check", *paths]) == 13
+        assert run(["ledger", "check", *paths]) == 10
         assert "the property Small is false" in capsys.readouterr().out
     assert run(["repair", "P.tla"]) == 10
 
