@@ -127,7 +127,7 @@ def run_limited(command: Sequence[str], seconds: int) -> tuple[str, str, float]:
         with subprocess.Popen(command, stdout=out, stderr=errors) as ran:
             while ran.poll() is None:
                 time.sleep(0.2)
-                used = max(used, _cpu(ran.pid))
+                used = max(used, cpu_seconds(ran.pid))
                 if used > 2 * seconds:
                     ran.kill()
                 elif used > seconds and not asked:  # a second signal would end its answer
@@ -139,7 +139,7 @@ def run_limited(command: Sequence[str], seconds: int) -> tuple[str, str, float]:
     return document if complete else "", (lines or [f"exit {ran.returncode}"])[-1], used
 
 
-def _cpu(pid: int) -> float:
+def cpu_seconds(pid: int) -> float:
     """The seconds of CPU that the process and its children have used."""
     total, todo = 0, [pid]
     while todo:
