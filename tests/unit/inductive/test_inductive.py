@@ -267,7 +267,7 @@ Once == \A a, b \in Workers : a # b /\ job[a] # None => job[a] # job[b]
 
 def test_missing_types_are_named_and_the_next_step_adds_them(capsys: Capture) -> None:
     found = asked(capsys, "Lock.tla", "--invariant", "Mutex", "--lemma", HELD, "--budget", "0.2")
-    assert found["exit"] == 10 and found["untyped"] == ["pc", "locked"]
+    assert found["exit"] == 11 and found["untyped"] == ["pc", "locked"]
     assert all(
         cells(found)[key]["reason"] or cells(found)[key]["counterexample"] for key in open_cells(found)
     )
@@ -428,3 +428,39 @@ def test_protocols(
     assert again["exit"] == 0 and 0 < 4 * again["asked"] < first["asked"]
     edit(module, *twin)
     assert "counterexample" in open_cells(asked(capsys, *words)).values()
+
+
+def stages(last_guard: str) -> tuple[str, ...]:
+    """A table of 45 cells.  Sums of sizes are hard, so ``Few`` must be derived from ``One``."""
+    moves = "".join(f"Move{n}(p) == Go(p, {n}, {n + 1}) /\\ UNCHANGED owner\n" for n in range(5))
+    Path("Stages.tla").write_text(rf"""---- MODULE Stages ----
+EXTENDS Naturals, FiniteSets
+CONSTANT Proc
+VARIABLES pc, owner
+Go(p, a, b) == pc[p] = a /\ pc' = [pc EXCEPT ![p] = b]
+{moves}Enter(p) == Go(p, 5, 6) /\ {last_guard} /\ owner' = {{p}}
+Leave(p) == Go(p, 6, 0) /\ owner' = {{}}
+Next == \E p \in Proc : Move0(p) \/ Move1(p) \/ Move2(p) \/ Move3(p) \/ Move4(p) \/ Enter(p) \/ Leave(p)
+Spec == pc = [p \in Proc |-> 0] /\ owner = {{}} /\ [][Next]_<<pc, owner>>
+TypeOK == pc \in [Proc -> 0..6] /\ owner \subseteq Proc
+Owns == \A p \in Proc : pc[p] = 6 => owner = {{p}}
+Inside == \A p \in owner : pc[p] = 6
+One == \A p, q \in Proc : pc[p] = 6 /\ pc[q] = 6 => p = q
+Few == Cardinality({{p \in Proc : pc[p] = 6}}) <= 1
+Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
+====""")
+    return "Stages.tla", "--invariant", "Inv", "--budget", "0.3"
+
+
+def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
+    found = asked(capsys, *stages("owner = {}"), "--write")
+    assert found["exit"] == 0 and len(cells(found)) == 45
+    assert "THEOREM StutteringStep" in found["proof"] and "One' => Few'" in found["proof"]
+    assert run(["check", found["written"], "--jobs", "1", "--no-cache"]) == 0
+
+
+@pytest.mark.slow
+def test_a_large_table_shows_the_cells_of_a_false_column(capsys: Capture) -> None:
+    found = asked(capsys, *stages("TRUE"))
+    refuted = {key for key, status in open_cells(found).items() if status == "counterexample"}
+    assert found["exit"] == 10 and refuted == {("Owns", "Enter"), ("One", "Enter"), ("Few", "Enter")}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import islice
 from typing import Final, TypeAlias
 
 from tlaverify.explain.refute import Refutation
@@ -15,8 +16,14 @@ from tlaverify.search.inductive.checker import CellChecker, CellEffort
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
+from tlaverify.search.infer.problem.counting import counts_state, without_counting
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.certify.finite_sets import is_about_sizes, other_facts, with_first_facts
+from tlaverify.search.invariance.certify.finite_sets import (
+    FIRST_FACTS,
+    is_about_sizes,
+    other_facts,
+    with_first_facts,
+)
 from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
 from tlaverify.search.invariance.certify.library_facts import triggered_facts
 from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
@@ -83,7 +90,7 @@ class CellSolver:
         for key in self.plans.keys() & remembered.keys():
             self.plans[key] = replace(remembered[key], premises=self._premises(key, remembered[key].premises))
         if self._is_large:
-            self._prove_columns()
+            self._prove_plainly(remembered)
         else:
             self._checker.drop_unproved_conjectures(self.plans)
         self._rounds({key: self._quick_attempts(key) for key in self._open()})
@@ -97,14 +104,33 @@ class CellSolver:
         """The plans from which the proof is built."""
         return self.plans | self.whole
 
-    def _prove_columns(self) -> None:
+    def _prove_plainly(self, remembered: Mapping[CellKey, CellPlan]) -> None:
+        """Decide what needs no circuit.  The open cells get their first plans back."""
+        first = dict(self.plans)
+        # A column that needed selected premises last time would fail again as a whole.
+        most = max((len(plan.premises) for plan in remembered.values()), default=0)
+        selective = [key for key in first if key in remembered and 0 < len(remembered[key].premises) < most]
+        self._prove_columns(skipped={key.column for key in selective})
+        self._rounds({key: islice(self._quick_attempts(key), 1) for key in selective})
+        # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
+        definitions = self._problem.system.definitions
+        counting = {c.name for c in self._candidate.conjuncts if without_counting(c.formula, definitions)}
+        postponed = {key for key in first if key.column and key.conjunct in counting}
+        self._rounds({key: self._plain_attempts(key) for key in self._open() if key not in postponed})
+        self._rounds({key: self._implied_attempts(key) for key in self._open() if key.column})
+        self._rounds({key: self._plain_attempts(key) for key in self._open() if key in postponed})
+        self.plans.update({key: first[key] for key in self._open()})
+
+    def _prove_columns(self, skipped: set[int]) -> None:
         """Prove each column in one step that assumes and proves all conjuncts."""
         every = tuple(self._conjuncts)
-        plan = self._plan(CellKey(every[0], 1), every, optional=bool(self._problem.from_model))
-        todo = [CellKey(WHOLE, column) for column in range(len(self._columns))]
-        self._checker.drop_unproved_conjectures(dict.fromkeys(todo, plan))
+        # Theorems about sizes slow down every query, so only the single cells that need them cite them.
+        plan = CellPlan(every, StepPlan((), optional=bool(self._problem.from_model)))
+        keys = [CellKey(WHOLE, column) for column in range(len(self._columns))]
+        todo = [key for key in keys if key.column not in skipped]
+        self._checker.drop_unproved_conjectures(dict.fromkeys(keys, plan))
         for variant in dict.fromkeys((plan, *self._without_helpers(plan))):
-            proof = self._checker.elaborate(dict.fromkeys(todo, variant) | self.whole)
+            proof = self._checker.elaborate(dict.fromkeys(keys, variant) | self.whole)
             for key, reason in self._checker.check(proof, todo, CellEffort.FIRST_PASSES):
                 if not reason:
                     self.whole[key] = variant
@@ -115,9 +141,38 @@ class CellSolver:
                 return
 
     def _without_helpers(self, plan: CellPlan) -> Iterator[CellPlan]:
-        """The plan with the computed sets left unexpanded, if the specification has any."""
+        """The plan with the computed sets left unexpanded, and then also the large helpers."""
         if unexpanded(self._problem.system, (), Helpers.SETS_HIDDEN):
             yield replace(plan, step=replace(plan.step, helpers=Helpers.SETS_HIDDEN))
+        if self._has_large_helpers:
+            yield replace(plan, step=replace(plan.step, helpers=Helpers.HIDDEN))
+
+    @property
+    def _has_large_helpers(self) -> bool:
+        return bool(plan_of(self._problem, self._candidate.conjuncts).large_helpers)
+
+    def _plain_attempts(self, key: CellKey) -> _Attempts:
+        """Attempts that assume all conjuncts.  They take less time than a circuit that selects premises."""
+        own = self._plan(key, (), bool(self._problem.from_model))
+        plain = replace(own, premises=self._premises(key, tuple(self._conjuncts)))
+        yield from map(_Attempt, (plain, *self._without_helpers(plain)))
+        yield from map(_Attempt, self._with_library_facts(key, plain))
+        yield _Attempt(plain, CellEffort.LONGER_FIRST_PASSES)
+        yield _Attempt(plain, CellEffort.BRIEF)
+        if self._has_large_helpers:
+            yield _Attempt(replace(plain, step=replace(plain.step, helpers=Helpers.EXPANDED)))
+
+    def _implied_attempts(self, key: CellKey) -> _Attempts:
+        """Derive the conjunct from those whose rows are proved.  So no two rows rest on each other."""
+        unproved = {cell.conjunct for cell in self.plans if cell not in self.proved}
+        finished = tuple(name for name in self._conjuncts if name not in unproved)
+        step = StepPlan((), optional=bool(self._problem.from_model))
+        plan = CellPlan(tuple(self._conjuncts), step, implied_by=finished)
+        if finished:
+            yield _Attempt(plan)
+            if counts_state(self._conjuncts[key.conjunct].formula, self._problem.system.definitions):
+                for facts in (("AtMostOneElement",), FIRST_FACTS):
+                    yield _Attempt(replace(plan, step=replace(step, facts=facts)), CellEffort.BRIEF)
 
     def _open(self) -> list[CellKey]:
         settled = {*self.proved, *self.refuted, *self._lack_types}
@@ -146,12 +201,6 @@ class CellSolver:
         """Brief attempts, between searches for counterexamples that add the missing premises."""
         optional, premises = bool(self._problem.from_model), self.plans[key].premises
         yield _Attempt(self.plans[key], CellEffort.BRIEF if self.plans[key].hard else CellEffort.FIRST_PASSES)
-        if self._is_large:  # the circuits for counterexamples take longer than a few more queries
-            plain = self._plan(key, self._premises(key, tuple(self._conjuncts)), optional)
-            yield from map(
-                _Attempt, (plain, *self._without_helpers(plain), *self._with_library_facts(key, plain))
-            )
-            yield _Attempt(plain, CellEffort.BRIEF)
         for scopes in (Scopes.SMALLEST, Scopes.LARGER):
             if self._refutes(key, self._search.refine(key, premises, scopes, self._types())):
                 return
@@ -224,8 +273,8 @@ class CellSolver:
     def _with_library_facts(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:
         """The plan with each group of theorems that the cell's formulas call for, and with none."""
         system, action = self._problem.system, self._columns[key.column].action
-        formulas = [self._conjuncts[name].formula for name in (key.conjunct, *plan.premises)]
-        for facts in (*triggered_facts([action.closed if action else system.init, *formulas], system), ()):
+        formula = self._conjuncts[key.conjunct].formula
+        for facts in (*triggered_facts([action.closed if action else system.init, formula], system), ()):
             yield replace(plan, step=replace(plan.step, facts=facts))
 
     def _other_citations(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:

@@ -27,12 +27,15 @@ from tlaverify.solvers.schedule.result import Result, result_for
 _FIRST_PASS_EFFORT: Final = 0.95
 _BRIEF_EFFORT: Final = 0.1
 """Shares of the prover's budget."""
+_LONGER: Final = 3
+"""With this factor, the first pass still has less than in the whole portfolio."""
 
 
 class CellEffort(Enum):
     """How hard the solvers try. The values name the failures in the cache."""
 
     FIRST_PASSES = "first passes"
+    LONGER_FIRST_PASSES = "first passes, for longer"
     BRIEF = "all passes, briefly"
     FULL = "all passes"
 
@@ -83,6 +86,8 @@ class CellChecker:
             effort: replace(own.options(), refuter="", parts=False, fail_fast=False, hints=False)
             for effort, own in checkers.items()
         }
+        first = self._options[CellEffort.FIRST_PASSES]
+        self._options[CellEffort.LONGER_FIRST_PASSES] = replace(first, budget=_LONGER * first.budget)
 
     def elaborate(self, plans: Mapping[CellKey, CellPlan]) -> ElaboratedProof:
         """The proof module for these plans."""

@@ -23,10 +23,11 @@ from typing import Final, NamedTuple
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.kernel.term import Level, Term
+from tlaverify.kernel.term import Level, Term, builtin
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.table import Column
+from tlaverify.search.infer.problem.counting import without_counting
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
@@ -52,6 +53,7 @@ class CellPlan:
     expanded  whether it expands the definitions of quorums instead of citing the theorems about them.
     opaque    whether it leaves constant operators unexpanded. A fold of unchanged values is then unchanged.
     searched  a proof from ``verify prove``, which replaces the citations.
+    implied_by  conjuncts whose rows are proved, and which imply this one in the next state.
     hard      whether the first passes of the portfolio did not suffice when it was last proved.
     """
 
@@ -60,6 +62,7 @@ class CellPlan:
     expanded: bool = False
     opaque: bool = False
     searched: Draft | None = None
+    implied_by: tuple[str, ...] = ()
     hard: bool = field(default=False, compare=False)
 
 
@@ -124,6 +127,12 @@ class CellProofBuilder(ProofBuilder):
             return f"{self._operand(self._system.init)} => {key.conjunct}"
         return " /\\ ".join([*premises, self._step(key.column)]) + f" => {key.conjunct}'"
 
+    def _claim(self, key: CellKey) -> str:
+        cell = self._cells[key]
+        if cell.implied_by:
+            return " /\\ ".join(f"{name}'" for name in cell.implied_by) + f" => {key.conjunct}'"
+        return self.statement(key, cell.premises)
+
     def _step(self, column: int) -> str:
         if (action := self._columns[column].action) is None:
             return f"UNCHANGED {self._operand(self._system.subscript)}"
@@ -185,28 +194,34 @@ class CellProofBuilder(ProofBuilder):
         keys = [CellKey(conjunct, column) for column in range(1, len(self._columns))]
         numbers = {key: n for n, key in enumerate((key for key in keys if key in self._cells), 1)}
         self.steps.update({key: f"{self._name}!{name}!<1>{number}" for key, number in numbers.items()})
-        steps = [
-            DraftStep(str(number), self.statement(key, self._cells[key].premises), self._cell(key))
-            for key, number in numbers.items()
-        ]
+        steps = [DraftStep(str(number), self._claim(key), self._cell(key)) for key, number in numbers.items()]
         qed = ByProof(
             tuple(f"<1>{number}" for number in numbers.values()), self.called(self._above_actions())
         )
         if is_partial:
             step = "(" + " \\/ ".join(self._step(key.column) for key in numbers) + ")"
             qed = replace(qed, definitions=())
+        primed = dict.fromkeys(f"{other}'" for key in numbers for other in self._cells[key].implied_by)
         used = {premise for key in numbers for premise in self._cells[key].premises}
-        statement = " /\\ ".join([*(c for c in self._conjuncts if c in used), step]) + f" => {conjunct}'"
+        statement = (
+            " /\\ ".join([*(c for c in self._conjuncts if c in used), step, *primed]) + f" => {conjunct}'"
+        )
         return self._own(name, statement, StepsProof((*steps, DraftStep("", "QED", qed))))
 
     def _cell(self, key: CellKey) -> Draft:
         cell, column = self._cells[key], self._columns[key.column]
         if cell.searched is not None:
             return cell.searched
-        used = self._conjuncts if key.conjunct == WHOLE else dict.fromkeys((*cell.premises, key.conjunct))
+        used = (
+            self._conjuncts
+            if key.conjunct == WHOLE
+            else dict.fromkeys((*(cell.implied_by or cell.premises), key.conjunct))
+        )
         conjuncts = [self._conjuncts[name] for name in used]
         other = self._system.init if column.kind == "init" else self._system.subscript
         step = other if column.action is None else column.action.closed
+        if cell.implied_by:
+            step = builtin("TRUE")
         facts, names = list[str](), [c.name for c in conjuncts]
         if key.conjunct == WHOLE:
             names.insert(0, self.whole)
@@ -222,4 +237,17 @@ class CellProofBuilder(ProofBuilder):
         if (only := cell.step.quorum_fact) is not None:
             facts = facts[only : only + 1]
         proof = self._by(facts, names, StepKey("consecution", *key))
-        return replace(proof, facts=tuple(dict.fromkeys(proof.facts)))
+        proof = replace(proof, facts=tuple(dict.fromkeys(proof.facts)))
+        return self._by_uniqueness(key, proof) if cell.implied_by else proof
+
+    def _by_uniqueness(self, key: CellKey, proof: ByProof) -> Draft:
+        """For ``Cardinality(S) <= 1``, first show that any two elements are equal.  Other proofs stay."""
+        conjunct, theorem = self._conjuncts[key.conjunct], self._corollaries.get("AtMostOneElement", "")
+        unique = without_counting(conjunct.formula, self._system.definitions)
+        if unique is None or theorem not in proof.facts:
+            return proof
+        premises = " /\\ ".join(f"{name}'" for name in self._cells[key].implied_by)
+        others = tuple(fact for fact in proof.facts if fact != theorem)
+        first = DraftStep("1", f"{premises} => ({self._line(unique)})'", replace(proof, facts=others))
+        qed = ByProof(("<2>1", theorem), tuple(dict.fromkeys(self.unfolded([conjunct]))))
+        return StepsProof((first, DraftStep("", "QED", qed)))
