@@ -200,7 +200,7 @@ THEOREM Strong == Busy /\ WF_<<on, at>>(Blink) /\ SF_<<on, at>>(Serve) => (at = 
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "true"),
     [("Lit", True), ("Burns", True), ("Dark", False), ("Each", True), ("Stuck", False), ("Strong", True)],

@@ -75,7 +75,7 @@ def test_the_fairness_of_an_abstract_specification_is_a_liveness_goal(ask: Ask) 
     assert ask("Minutes.tla", "-p", "Refines")["Refines"]["status"] == "violated"
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["Bounded", "Short"])
 def test_neither_the_constraint_nor_the_size_of_the_model_is_assumed(ask: Ask, name: str) -> None:
     answer = ask("Minutes.tla", "-p", name, "--budget", "0.05")
@@ -113,7 +113,7 @@ def test_a_replacement_in_the_configuration_outweighs_the_proof(ask: Ask) -> Non
     assert (answer["exit"], answer["Done"]["status"]) == (10, "violated")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.usefixtures("ask")
 def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
     job = Job(options=Options(jobs=1, budget=0.03))
@@ -189,7 +189,7 @@ def test_prove_shows_the_lasso_of_a_false_theorem(module: str, name: str, hint: 
     assert [d.hints for d in proof.diagnostics if d.code == "refuted"] == [(hint,)]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_ranking_that_holds_only_in_small_instances_proves_nothing(tmp_path: Path) -> None:
     assert not prove("Rounds", "ShortEnds", tmp_path).proved
 
@@ -210,7 +210,7 @@ def test_the_size_of_a_finite_set_is_a_measure(ask: Ask) -> None:
     assert "decreases: the size of open" in drains["temporal"]["rankings"][0]["components"]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_an_infinite_set_is_never_drained(ask: Ask) -> None:
     change("Drain.tla", "VARIABLES", "CONSTANT Backlog\nASSUME Backlog \\subseteq Nat\nVARIABLES")
     change("Drain.tla", "Init == open = {}", "Init == open = Backlog")
