@@ -141,3 +141,18 @@ def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.C
 def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixture[str]) -> None:
     hint = r"\E m, n \in Nat : here = 2 * m /\ away = 2 * n"
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
+
+
+@pytest.mark.parametrize(
+    ("model", "invariants"),
+    [
+        ("pool/ConnPool", "TypeOK WithinLimit NoSharing NoLeak"),
+        ("lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique"),
+    ],
+)
+def test_invariants_that_are_proved_alone_are_proved_together(
+    capsys: pytest.CaptureFixture[str], model: str, invariants: str
+) -> None:
+    flags = [word for name in invariants.split() for word in ("-p", name)]
+    found = infer(capsys, str(MODELS.parent / "reviews" / model), *flags)
+    assert statuses(found) == dict.fromkeys(invariants.split(), "proved")

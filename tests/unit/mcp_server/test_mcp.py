@@ -225,3 +225,12 @@ def test_other_commands_do_not_load_the_sdk() -> None:
     program = "import sys, tlaverify.frontends.cli.main, tlaverify.frontends.mcp.calls; "
     program += "sys.exit('mcp' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0
+
+
+async def test_results_are_kept_between_calls_but_not_for_a_changed_module(installed, project) -> None:
+    held = [r'\A c \in Client : pc[c] = "working" => held']
+    async with serving(installed, project) as client:
+        first, second = [await call(client, "try_invariant", "Lock.tla", lemmas=held) for _ in range(2)]
+        assert (first["exit"], second["exit"]) == (0, 0) and second["asked"] == 0 < first["asked"]
+        broken = (project / "Lock.tla").read_text("utf-8").replace("held' = TRUE", "held' = FALSE")
+        assert (await call(client, "try_invariant", "Lock.tla", lemmas=held, text=broken))["exit"] == 10

@@ -1,5 +1,13 @@
 """``verify infer`` tries cheap proofs early, and a hint never breaks them."""
 
+from pathlib import Path
+
+import pytest
+
+from tlaverify import api
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
 COUNTERS = r"""
 VARIABLES low, high
 Init == low = 0 /\ high = 0
@@ -30,3 +38,41 @@ Next == Assert(n # 5900, "late") /\ n < 4000 /\ n' \in {2 * n, 2 * n + 1} /\ log
 Counts == n \in Nat"""
     folder.module("Log", body, "INIT Init NEXT Next INVARIANT Counts CHECK_DEADLOCK FALSE")
     assert folder.verify("infer Log.tla --max-states 50000") == 10
+
+
+def test_an_invariant_that_follows_from_a_proved_one_needs_no_induction(folder) -> None:
+    goals = (
+        "Range == low \\in 0..Top /\\ high \\in 0..Top\nSum == low + high <= 2 * Top\nLess == low + high < 7"
+    )
+    configuration = "SPECIFICATION Spec CONSTANT Top = 3 INVARIANTS Range Sum Less"
+    folder.module("Counters", "CONSTANT Top" + COUNTERS + goals, configuration)
+    answers = api.infer("Counters.tla", job=api.Job(api.Options(jobs=1))).answers
+    assert answers["Sum"].holds and answers["Sum"].attempt.outcome.checked.plan.implied
+    assert answers["Less"].status is Status.VIOLATED, "its twin holds only for the model's Top"
+
+
+def test_a_larger_budget_reuses_the_proofs_but_a_changed_action_does_not(folder, tmp_path) -> None:
+    def attempts(budget: float) -> list[bool]:
+        job = api.Job(api.Options(jobs=1, budget=budget), cache=SqliteCache(tmp_path / "kept"))
+        answer = api.infer("Counters.tla", "Bounded", job=job).answers["Bounded"]
+        job.cache.close()
+        results = answer.attempt.outcome.checked.results if answer.holds else ()
+        return [attempt.cached for result in results for attempt in result.attempts]
+
+    folder.module("Counters", "Top == 3" + COUNTERS)
+    assert set(attempts(1)) == {False} and set(attempts(4)) == {True}
+    folder.edit("Counters.tla", "high < Top", "high <= Top")
+    assert not attempts(4)
+
+
+@pytest.mark.slow
+def test_a_proof_for_the_values_of_the_model_is_named_and_is_no_success(folder) -> None:
+    body = r"""CONSTANT Side
+VARIABLE n
+Spec == n = 0 /\ [][n' = n + 1]_n
+Short == n < 5
+Apart == n >= 0 /\ (n > 0 => (Side * Side * Side * Side * Side * Side * Side) % 42 = Side % 42)"""
+    folder.module("Cube", body, "SPECIFICATION Spec CONSTANT Side = 2 CONSTRAINT Short INVARIANT Apart")
+    assert folder.verify("infer Cube.tla --budget 0.2 --write") == 11
+    assert "proved only for Side = 2" in folder.output and "--assume 'Side = 2'" in folder.output
+    assert not Path("CubeProof.tla").exists()

@@ -190,6 +190,8 @@ def _no_proof(answer: CheckAnswer) -> str:
         return _proved_as_written(answer)
     if answer.attempt is not None and answer.attempt.objection:
         return f"; not proved: {answer.attempt.objection}"
+    if answer.attempt is not None and answer.attempt.proved_for:
+        return f"; proved only for {', '.join(show(f, ONE_LINE) for f in answer.attempt.proved_for)}"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
     tried = needs_proof and (answer.attempt or answer.finding.coverage.states)
     return f"; not proved{_missing(answer, ':')}" if tried else ""

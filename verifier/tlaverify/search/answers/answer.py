@@ -32,6 +32,7 @@ class ProofAttempt:
     refused      why the search could not begin.
     partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
     temporal     for a temporal property, its reduction. The first two fields are then about its premises.
+    proved_for   without a proof for every size: equations for constants, from which there is a proof.
     """
 
     problem: Problem | None = None
@@ -45,6 +46,7 @@ class ProofAttempt:
     seconds: float = 0.0
     partial: str | None = None
     temporal: PropertyOutcome | None = None
+    proved_for: tuple[Term, ...] = ()
 
     @property
     def proved(self) -> bool:

@@ -129,18 +129,20 @@ class InvariantSearch:
         budget: float,
         true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
+        assumed: tuple[Term, ...] = (),
     ) -> ProofAttempt:
         """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
 
         true_in_model  tells whether the formula is true in the explored states of the TLC model.  It is
                        called when other constants make the formula false.
+        assumed        further assumptions from the model.
 
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
         started = time.perf_counter()
         try:
             goal = goal_of(self.subject.program.main, formula)
-            problem, outcome = self.search(goal, budget, true_in_model, progress)
+            problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
             if self.partial and is_open(outcome):
                 attempt = replace(attempt, partial=partial_proof(outcome, self.checker))

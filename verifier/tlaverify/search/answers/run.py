@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -76,6 +76,8 @@ _RUN_SECONDS: Final = 85.0
 """If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
 _NAMED_BUDGET: Final = 3
 """A search for one named property gets this many budgets, because no other answer waits for it."""
+_NARROWING_SHARE: Final = 0.1
+"""The further share of the budget in which open invariants are tried with stronger assumptions."""
 _LATE_WEIGHT: Final = 3
 """A temporal property gets a third of the time of an invariant's search."""
 _PROPERTY_DELAY: Final = 20.0
@@ -229,6 +231,7 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         self._explore(self._options.max_states, _EAGER_SECONDS)  # an early proof must not hide an error
+        self._narrow([check for check in invariants if self._is_open(check)])
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
@@ -350,6 +353,42 @@ class _Session:
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
             scheduler.add(self._job(check, named=len(checks) > 1))
+        scheduler.run()
+
+    def _is_open(self, check: Check) -> bool:
+        """Whether the search has ended without an answer, although the check is true in the model."""
+        is_true = self._answer(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+        return (
+            is_true
+            and check in self._attempts
+            and check not in self._proofs
+            and not self._is_unconstrained(check)
+        )
+
+    def _narrow(self, checks: Sequence[Check]) -> None:
+        """Search briefly for proofs that assume more about the constants."""
+        budget = self._options.budget
+
+        def attempt_with(check: Check, assumed: tuple[Term, ...]) -> ProofAttempt:
+            assert check.formula is not None
+            return self._search.attempt(
+                check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
+            )
+
+        def run(check: Check) -> None:
+            from tlaverify.search.answers.narrowing import narrow_attempt
+
+            coverage, failed = self._finding(check).coverage, self._attempts[check]
+            with_values = bool(coverage.constraints) or not coverage.complete
+            with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
+                self._record(
+                    check,
+                    narrow_attempt(self._search, failed, partial(attempt_with, check), budget, with_values),
+                )
+
+        scheduler = Scheduler(_NARROWING_SHARE * budget)
+        for check in checks:
+            scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 
     def _job(self, check: Check, named: bool) -> ScheduledJob:

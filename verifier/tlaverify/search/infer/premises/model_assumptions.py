@@ -7,7 +7,7 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from itertools import combinations, islice, permutations, product
+from itertools import combinations, islice, pairwise, permutations, product
 
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
@@ -92,6 +92,24 @@ def choices(system: TransitionSystem, others: Mapping[Symbol, Value] | None = No
 def switches(system: TransitionSystem) -> list[Term]:
     """The ``choices`` of Booleans.  A string is more often a name than a mode."""
     return [choice for choice in choices(system) if not any(isinstance(t, Str) for t in subterms(choice))]
+
+
+def orders(system: TransitionSystem) -> list[Term]:
+    """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout = Lease``."""
+    ascending = sorted(_numbers(system).items(), key=lambda item: item[1])
+    return [builtin("<" if a < b else "=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
+
+
+def numeric_values(system: TransitionSystem) -> list[Term]:
+    """Fix each number to its value in the model.  A proof that assumes this is not about every size."""
+    return [builtin("=", ref(constant), Num(value)) for constant, value in _numbers(system).items()]
+
+
+def _numbers(system: TransitionSystem) -> dict[Symbol, int]:
+    """The natural numbers of the model, without those that only its constraints use."""
+    examples = system.examples if isinstance(system, SystemWithExamples) else {}
+    used = symbols_in(system.specification, system.definitions)
+    return {c: value for c, value in examples.items() if c in used and isinstance(value, int) and value >= 0}
 
 
 def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
