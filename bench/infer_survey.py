@@ -49,7 +49,7 @@ def invariants(configuration: Path) -> list[str]:
 def survey(command: list[str], names: list[str], log: Path, limit: float, early: bool) -> Surveyed:
     """Run the command, and stop it after ``limit`` CPU seconds, or ``early`` when all names are settled."""
     settled: dict[str, float] = {}
-    used, stopped, ended = 0.0, False, False
+    text, used, stopped, ended = "", 0.0, False, False
     with log.open("w") as out, subprocess.Popen(command, stdout=out, stderr=out) as process:
         while not ended:
             time.sleep(0.2)

@@ -431,7 +431,7 @@ def test_protocols(
 
 
 def stages(last_guard: str) -> tuple[str, ...]:
-    """A table of 45 cells.  Sums of sizes are hard, so ``Few`` must be derived from ``One``."""
+    """A table of 45 cells.  Sizes under a quantifier are hard, so ``Few`` must be derived from ``One``."""
     moves = "".join(f"Move{n}(p) == Go(p, {n}, {n + 1}) /\\ UNCHANGED owner\n" for n in range(5))
     Path("Stages.tla").write_text(rf"""---- MODULE Stages ----
 EXTENDS Naturals, FiniteSets
@@ -446,7 +446,7 @@ TypeOK == pc \in [Proc -> 0..6] /\ owner \subseteq Proc
 Owns == \A p \in Proc : pc[p] = 6 => owner = {{p}}
 Inside == \A p \in owner : pc[p] = 6
 One == \A p, q \in Proc : pc[p] = 6 /\ pc[q] = 6 => p = q
-Few == Cardinality({{p \in Proc : pc[p] = 6}}) <= 1
+Few == \A n \in 6..9 : Cardinality({{p \in Proc : pc[p] = n}}) <= 1
 Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
 ====""")
     return "Stages.tla", "--invariant", "Inv", "--budget", "0.3"

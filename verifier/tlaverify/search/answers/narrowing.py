@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, conjunction
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.engine.turns import at_most
@@ -32,8 +32,10 @@ def narrow_attempt(
     A proof for fixed values is only noted in the failed attempt: its ASSUME would weaken all other theorems.
     """
     system = search.system()
-    values = numeric_values(system) if with_values else []
-    levels = ([*choices(system), *more] for more in (values or orders(system), orders(system), []))
+    goals = conjunction([check.formula for check in search.subject.checks if check.formula is not None])
+    chain = orders(system, goals)
+    values = numeric_values(system, goals) if with_values else []
+    levels = ([*choices(system), *more] for more in (values or chain, chain, []))
     known = {*search.assumptions, *system.assumed}
     best = failed
     for assumed in filter(None, dict.fromkeys(tuple(f for f in level if f not in known) for level in levels)):

@@ -72,6 +72,8 @@ _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 10.0
 """For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
+_NAMED_SECONDS: Final = 3.0
+"""A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 85.0
 """If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
 _NAMED_BUDGET: Final = 3
@@ -230,7 +232,8 @@ class _Session:
         only_named = self._question.properties and len(invariants) == len(self._checks)
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
-        self._explore(self._options.max_states, _EAGER_SECONDS)  # an early proof must not hide an error
+        # An early proof must not hide an error in the model.
+        self._explore(self._options.max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
         self._narrow([check for check in invariants if self._is_open(check)])
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
@@ -345,7 +348,9 @@ class _Session:
         def explore() -> None:
             self._explore(first_states, _FIRST_SECONDS)
             pause(Cost.WRITTEN)  # proofs without lemmas go first
-            self._explore(self._options.max_states, _EAGER_SECONDS)
+            while scheduler.searching and self._exploration is not None:
+                if not self._paced.step(self._options.max_states, _EAGER_SECONDS):
+                    break
 
         def rank(seconds: float) -> float:
             return seconds / max(1, len(checks))

@@ -16,7 +16,7 @@ from tlaverify.search.inductive.checker import CellChecker, CellEffort
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
-from tlaverify.search.infer.problem.counting import counts_state, without_counting
+from tlaverify.search.infer.problem.counting import counted_sets, without_counting
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.finite_sets import (
     FIRST_FACTS,
@@ -170,7 +170,7 @@ class CellSolver:
         plan = CellPlan(tuple(self._conjuncts), step, implied_by=finished)
         if finished:
             yield _Attempt(plan)
-            if counts_state(self._conjuncts[key.conjunct].formula, self._problem.system.definitions):
+            if any(counted_sets(self._conjuncts[key.conjunct].formula, self._problem.system.definitions)):
                 for facts in (("AtMostOneElement",), FIRST_FACTS):
                     yield _Attempt(replace(plan, step=replace(step, facts=facts)), CellEffort.BRIEF)
 

@@ -189,7 +189,7 @@ class _Run:
         self._asked = 0
         self._violated: dict[str, CheckAnswer] = {}
         self._untyped = [v for v in self._system.variables if v not in typing.types]
-        families = self._search_unless_failed("quorums", self._conjectures) or {}
+        families = self._conjectures()
         self._checker = CellChecker(
             self._problem, candidate, families, self._search.checker, self._memory, on_ask=self._on_ask
         )
@@ -293,7 +293,9 @@ class _Run:
         with suppress(NotExplored):
             instances = (small_instances(self._system, size)[0] for size in (3, 2))
             samples = [Sample(instance, [()], False, StateBounds((0,), 0)) for instance in instances]
-            return facts_of_operators(samples, self._problem.typing.types) | facts_of_families(samples)
+            return facts_of_operators(samples, self._problem.typing.types) | facts_of_families(
+                samples, [self._candidate.formula]
+            )
         return {}
 
     def _search_unless_failed(self, name: str, search: Callable[[], T]) -> T | None:

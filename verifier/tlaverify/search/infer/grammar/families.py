@@ -9,13 +9,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 
-from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.clauses.nouns import noun
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.fresh_names import unused_name
@@ -30,16 +31,8 @@ def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict
 
     terms  constant terms; by default the domains of the quantifiers in the next-state relation.
     """
-    system = instance.system
     if terms is None:
-        used = [s for s in symbols_in(system.next, system.definitions) if s in system.definitions]
-        texts = (system.next, *(system.definitions[s].body for s in used))
-        domains = (
-            b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds
-        )
-        terms = (
-            d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions)
-        )
+        terms = _constant_domains(instance.system, ())
     out: dict[Term, frozenset[object]] = {}
     for term in dict.fromkeys(terms):
         with suppress(NotExplored):
@@ -47,6 +40,15 @@ def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict
             if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
                 out[term] = frozenset[object]().union(*value)  # type: ignore[arg-type]
     return out
+
+
+def _constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Iterator[Term]:
+    """The constant domains of the quantifiers in the next-state relation and in the formulas."""
+    whole = builtin("/\\", system.next, *formulas)
+    used = [s for s in symbols_in(whole, system.definitions) if s in system.definitions]
+    texts = (whole, *(system.definitions[s].body for s in used))
+    domains = (b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds)
+    return (d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions))
 
 
 def declared_families(instance: Instance) -> dict[Term, Term]:
@@ -91,9 +93,10 @@ def _evaluates_to(instance: Instance, domain: Term, members: frozenset[object]) 
         return False
 
 
-def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
+def facts_of_families(samples: Sequence[Sample], lemmas: Sequence[Term] = ()) -> dict[Term, dict[str, Term]]:
     r"""Conjecture theorems about each defined family of sets. Keep those that hold in all samples.
 
+    The families are those of the actions and the ``lemmas``.
     Each fact has a name, such as ``QuorumsOverlap``.
 
         \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
@@ -102,7 +105,7 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
     instance = samples[0].instance
     sets = [ref(c) for c in instance.system.constants if not c.arity]
     out = {}
-    for family, members in families_in(instance).items():
+    for family, members in families_in(instance, _constant_domains(instance.system, lemmas)).items():
         if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
             continue  # the module's assumptions say what is known of it
         one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
@@ -113,8 +116,22 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
                 facts[f"{name}Within{noun(whole)}"] = bind(Binder.FORALL, (one,), within)
                 member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
                 facts[f"{noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
+        if (membership := _membership(family, instance.system)) is not None:
+            facts[f"{name}Members"] = membership
         out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
     return out
+
+
+def _membership(family: Term, system: TransitionSystem) -> Term | None:
+    r"""For ``{Q \in D : IsQuorum(Q)}``, that it has each such set.  Actions may call ``IsQuorum`` itself."""
+    body = unfold_head(family, system.own)
+    if not isinstance(body, Bind) or body.binder is not Binder.FILTER or len(body.bounds) > 1:
+        return None
+    test = instantiate(body, (ref(_MEMBER_SET),))
+    if not isinstance(test, Apply) or test.op not in system.own:
+        return None
+    inside = builtin("=>", test, builtin("\\in", ref(_MEMBER_SET), family))
+    return bind(Binder.FORALL, (Bound(_MEMBER_SET, body.bounds[0].domain),), inside)
 
 
 def facts_of_operators(

@@ -94,21 +94,21 @@ def switches(system: TransitionSystem) -> list[Term]:
     return [choice for choice in choices(system) if not any(isinstance(t, Str) for t in subterms(choice))]
 
 
-def orders(system: TransitionSystem) -> list[Term]:
+def orders(system: TransitionSystem, goals: Term) -> list[Term]:
     """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout = Lease``."""
-    ascending = sorted(_numbers(system).items(), key=lambda item: item[1])
+    ascending = sorted(_numbers(system, goals).items(), key=lambda item: item[1])
     return [builtin("<" if a < b else "=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
 
 
-def numeric_values(system: TransitionSystem) -> list[Term]:
+def numeric_values(system: TransitionSystem, goals: Term) -> list[Term]:
     """Fix each number to its value in the model.  A proof that assumes this is not about every size."""
-    return [builtin("=", ref(constant), Num(value)) for constant, value in _numbers(system).items()]
+    return [builtin("=", ref(constant), Num(value)) for constant, value in _numbers(system, goals).items()]
 
 
-def _numbers(system: TransitionSystem) -> dict[Symbol, int]:
+def _numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
     """The natural numbers of the model, without those that only its constraints use."""
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
-    used = symbols_in(system.specification, system.definitions)
+    used = symbols_in(builtin("/\\", system.specification, goals), system.definitions)
     return {c: value for c, value in examples.items() if c in used and isinstance(value, int) and value >= 0}
 
 
