@@ -31,6 +31,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
@@ -105,16 +106,16 @@ def tlc_verdict(configuration: Path, classpath: str, seconds: int) -> Verdict:
     return Verdict("error" if code > 0 else "none", 0, f"exit {code}", seconds=used)
 
 
-def own_verdict(configuration: Path, seconds: int, prove: bool) -> Verdict:
+def own_verdict(configuration: Path, seconds: int, prove: bool, jobs: int = 0) -> Verdict:
     command = [sys.executable, str(Path(__file__).resolve()), "--answer", configuration.name]
-    command += ["--seconds", str(seconds), *([] if prove else ["--no-proofs"])]
+    command += ["--seconds", str(seconds), "--jobs", str(jobs), *([] if prove else ["--no-proofs"])]
     code, output, used = limited(command, configuration.parent, 2 * seconds)
     if code != 0:
         return Verdict("none", detail=output.strip().rpartition("\n")[2] or "out of time", seconds=used)
     return Verdict(**{**json.loads(output), "seconds": used})
 
 
-def answer(configuration: Path, prove: bool) -> Verdict:
+def answer(configuration: Path, prove: bool, jobs: int = 0) -> Verdict:
     """The verdict of this program, in this process."""
 
     def stop(found: CheckAnswer) -> None:
@@ -122,7 +123,8 @@ def answer(configuration: Path, prove: bool) -> Verdict:
             raise KeyboardInterrupt
 
     question = Question(configuration.with_suffix(".tla"), configuration=configuration)
-    options = InferOptions(max_states=50_000_000, prove=prove)
+    chosen = Resources(jobs, cells_from=1, waves_from=0, workers_from=0) if jobs else Resources()
+    options = InferOptions(max_states=50_000_000, prove=prove, resources=chosen)
     try:
         with Prover(Options(jobs=1)) as prover:
             report = answer_question(question, prover, options, Listener(violated=stop))
@@ -191,6 +193,9 @@ def main() -> int:
     parser.add_argument("--only", default="", metavar="REGEX", help="only models whose path matches")
     parser.add_argument("--keep", type=Path, metavar="FILE", help="keep TLC's verdicts here for the next run")
     parser.add_argument("--no-proofs", action="store_true", help="only explore the models")
+    parser.add_argument(
+        "--jobs", type=int, default=0, help="use so many jobs, and all caches, even in tiny models"
+    )
     parser.add_argument("--answer", type=Path, help=argparse.SUPPRESS)
     given = parser.parse_args()
     if given.answer is not None:
@@ -198,7 +203,7 @@ def main() -> int:
         signal.setitimer(signal.ITIMER_PROF, given.seconds)
         more_recursion()
         with rarely_collected():
-            print(json.dumps(asdict(answer(given.answer, not given.no_proofs))))
+            print(json.dumps(asdict(answer(given.answer, not given.no_proofs, given.jobs))))
         return 0
     models = [c for f in given.folders for c in sorted(f.rglob("*.cfg")) if c.with_suffix(".tla").is_file()]
     if given.properties:
@@ -217,7 +222,7 @@ def main() -> int:
         if tlc.answer == "none":
             counts["TLC has no verdict"] += 1
             continue
-        own = own_verdict(model, 3 * given.seconds, not given.no_proofs)
+        own = own_verdict(model, 3 * given.seconds, not given.no_proofs, given.jobs)
         counts[result := compared(tlc, own)] += 1
         print(
             f"{result:12} {model.parent.name}/{model.stem}: TLC {tlc.answer} {tlc.detail or tlc.states}, "

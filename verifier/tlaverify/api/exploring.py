@@ -16,6 +16,7 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.models.modelcheck.decision import contradiction
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,11 +59,11 @@ class ExploredModel:
         return []
 
 
-def read_model(file: Path, project: Project, roots: Sequence[Path]) -> ConfiguredModel:
+def read_model(file: Path, project: Project, roots: Sequence[Path], resources: Resources) -> ConfiguredModel:
     """Read a model with the roots of a module beside it, or else with ``roots``.  Raises DiagnosticError."""
     folder = Path(os.path.realpath(file)).parent
     beside = (m.roots for m in project.modules if Path(os.path.realpath(m.path)).parent == folder)
-    return ConfiguredModel(project.workspace(), file, next(beside, roots))
+    return ConfiguredModel(project.workspace(), file, next(beside, roots), resources)
 
 
 def explore_models(
@@ -72,6 +73,8 @@ def explore_models(
     roots: Sequence[Path],
     max_states: int,
     status: Callable[[str], None] = lambda _: None,
+    *,
+    resources: Resources = ONE_PROCESS,
 ) -> Iterator[ExploredModel]:
     """Explore the models one after the other.  The proved theorems of the run may cover their checks.
 
@@ -86,7 +89,7 @@ def explore_models(
             if not interrupted:
                 status(f"reading {result.name}")
                 theorems = theorems_of(project, run) if theorems is None else theorems
-                model = read_model(file, project, roots)
+                model = read_model(file, project, roots, resources)
                 result = ExploredModel(file, model, tuple(model.outcomes(theorems, max_states, status)))
         except DiagnosticError as error:
             result = ExploredModel(file, problems=tuple(error.diagnostics))

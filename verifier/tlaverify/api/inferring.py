@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -72,7 +73,13 @@ def infer(
         hints=tuple(hints),
         configuration=configuration,
     )
-    settings = InferOptions(tuple(job.roots), job.options.budget, max_states, cache=job.cache)
+    settings = InferOptions(
+        tuple(job.roots),
+        job.options.budget,
+        max_states,
+        cache=job.cache,
+        resources=resources_of(job.options.jobs, job.options.memory),
+    )
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         return infer_question(question, prover, settings, Listener(job.report, job.report), workspace)

@@ -11,6 +11,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.run import STOPPED
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.check.session.transcript import (
+    ActionRow,
     CheckedModule,
     CheckedObligation,
     CheckedTheorem,
@@ -143,6 +144,7 @@ class RunJson:
     open_steps: Sequence[OpenStepJson]
     modules: Sequence[ModuleJson]
     model_checks: Sequence[ModelCheckJson] | None = field(metadata=OPTIONAL)
+    model_coverage: Mapping[str, Sequence[ActionRow]] | None = field(metadata=OPTIONAL)
 
 
 def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool = True) -> Document:
@@ -159,6 +161,7 @@ def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool =
         open_steps=_describe_open_steps(run, sequents),
         modules=[_describe_module(module, with_proved) for module in run.modules],
         model_checks=_describe_model_checks(run) if run.models else None,
+        model_coverage={table.title: table.coverage for table in run.models} or None,
     )
     hints = [hint for d in failures(run) for hint in d.hints if not run.interrupted]
     omitted = (find_proof(step.step) for step in body.open_steps if step.verdict == "omitted")

@@ -10,9 +10,9 @@ from dataclasses import replace
 from functools import cached_property
 from typing import IO
 
+from tlaverify.kernel.memory import limit_address_space, resident
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.memory import limit_address_space, resident
 from tlaverify.solvers.request import Request, error, option_text, refused, unknown, why_invalid
 
 _MAX_OUTPUT_BYTES = 1 << 20

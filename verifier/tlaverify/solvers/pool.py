@@ -21,8 +21,8 @@ from collections.abc import Iterable, Iterator
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final, Protocol
 
+from tlaverify.kernel.memory import resident
 from tlaverify.kernel.verdict import Cause
-from tlaverify.solvers.memory import resident
 from tlaverify.solvers.worker import Done, Event, Failed, serve
 
 START_TIMEOUT_S: Final = 120.0

@@ -24,7 +24,7 @@ from multiprocessing.connection import Connection
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.solvers.memory import limit_address_space, resident
+from tlaverify.kernel.memory import limit_address_space, resident
 
 Progress = Callable[[object, float], None]
 Handler = Callable[[object, Progress], object]

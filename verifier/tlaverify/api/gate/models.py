@@ -19,6 +19,7 @@ from tlaverify.check.ledger.models import RecordedModel, compare_models, record_
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.folders import is_inside
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
@@ -141,7 +142,9 @@ def check_models(
     theorems = theorems_of(project, run) if selection.files else []
     for real, file in selection.files.items():
         try:
-            model = read_model(file, project, gate.folders.roots)
+            model = read_model(
+                file, project, gate.folders.roots, resources_of(gate.options.jobs, gate.options.memory)
+            )
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue

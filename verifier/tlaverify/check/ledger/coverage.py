@@ -23,6 +23,7 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
     ASSUMPTIONS,
     DEADLOCK,
@@ -114,9 +115,12 @@ class ConfiguredModel:
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
     """
 
-    def __init__(self, workspace: Workspace, file: Path, roots: Sequence[Path]) -> None:
+    def __init__(
+        self, workspace: Workspace, file: Path, roots: Sequence[Path], resources: Resources = ONE_PROCESS
+    ) -> None:
         model = find_model(workspace, file if file.suffix == ".tla" else module_for(file), roots, file)
         assert model is not None
+        self._resources: Final = resources
         self.file: Final = file
         self.model: Final[TlcModel] = model
         self.system: Final = model.system()
@@ -131,7 +135,7 @@ class ConfiguredModel:
 
     @cached_property
     def _exploration(self) -> Exploration:
-        return Exploration(self.model, self.system, self.checks)
+        return Exploration(self.model, self.system, self.checks, resources=self._resources)
 
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:

@@ -26,6 +26,7 @@ from tlaverify.language.semantics.program import ModuleInfo, Program, TheoremUni
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.model import check_of
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
 from tlaverify.models.states.tlc.find import configurations_of
 from tlaverify.models.systems.read import implication, read_claim, read_system
@@ -84,6 +85,8 @@ def models_of(
     roots: Sequence[Path],
     skipped: Sequence[Path] = (),
     dependents: Iterable[Path] = (),
+    *,
+    resources: Resources = ONE_PROCESS,
 ) -> tuple[dict[Path, ConfiguredModel], dict[Path, Diagnostic]]:
     """The TLC models of the main module and of those that it extends, and the errors of unreadable ones.
 
@@ -98,7 +101,7 @@ def models_of(
         if is_inside(file, skipped):
             continue
         try:
-            models[file] = ConfiguredModel(workspace, file, roots)
+            models[file] = ConfiguredModel(workspace, file, roots, resources)
         except DiagnosticError as error:
             errors[file] = error.diagnostics[0]
     return models, errors

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -9,6 +10,7 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
 
 
@@ -42,3 +44,8 @@ def find_model(
 
 def _has_text_of(module: ModuleInfo, program: Program | None) -> bool:
     return program is None or module.source.text.split() == program.main.source.text.split()
+
+
+def resources_of(jobs: int | None, memory: int) -> Resources:
+    """An exploration gets as many processes, and as much memory for each, as the solvers."""
+    return Resources(jobs or os.cpu_count() or 1, memory)

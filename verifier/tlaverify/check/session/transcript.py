@@ -151,12 +151,23 @@ class CheckRow:
 
 
 @dataclass(frozen=True, slots=True)
+class ActionRow:
+    """How many steps an action took in the exploration of a model, and how many led to a new state."""
+
+    action: str
+    line: int
+    taken: int
+    new_states: int
+
+
+@dataclass(frozen=True, slots=True)
 class CheckTable:
     """The checks of one model, and the errors and warnings about it."""
 
     title: str
     rows: tuple[CheckRow, ...] = ()
     diagnostics: tuple[Diagnostic, ...] = ()
+    coverage: tuple[ActionRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

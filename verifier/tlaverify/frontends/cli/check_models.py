@@ -38,26 +38,40 @@ def check_models(
     settings: Settings,
     *,
     console: Console,
+    verbose: bool = False,
 ) -> CheckedModels:
-    """Explore the models in ``files``, which the selectors ``texts`` have selected."""
+    """Explore the models in ``files``, which the selectors ``texts`` have selected.
+
+    verbose  whether to print how often each action was taken.
+    """
     checked = CheckedModels()
     if not files:
         return checked  # the next imports are slow
     from tlaverify.api.exploring import explore_models
+    from tlaverify.check.session.find_model import resources_of
 
     folders = (path for path in ([*map(Path, texts)] or settings.paths or [Path()]) if path.is_dir())
     roots = (*settings.roots, *folders)
     with console.during(""):
         for result in explore_models(
-            files, project, run, roots, settings.max_states, status=console.activity
+            files,
+            project,
+            run,
+            roots,
+            settings.max_states,
+            status=console.activity,
+            resources=resources_of(settings.jobs, settings.memory),
         ):
             with reporting():
-                _add_model(checked, result, run, console)
+                _add_model(checked, result, run, console, verbose)
     return checked
 
 
-def _add_model(checked: CheckedModels, result: ExploredModel, run: Run, console: Console) -> None:
+def _add_model(
+    checked: CheckedModels, result: ExploredModel, run: Run, console: Console, verbose: bool
+) -> None:
     """Print the result of a model, and add it to the others."""
+    from tlaverify.report.answers.coverage import coverage_lines
     from tlaverify.report.answers.explored import explored_table
 
     console.status()
@@ -71,6 +85,8 @@ def _add_model(checked: CheckedModels, result: ExploredModel, run: Run, console:
     if result.exit_code is not Exit.PROVED or not console.quiet:
         console.lines([""] if checked.tables or run.results else [])
         console.lines(_model_lines(result, table, console.text_width))
+        if verbose and table.coverage:
+            console.lines(["", *coverage_lines(table.coverage)])
     checked.tables.append(table)
     checked.diagnostics += (*new, *failures)
     checked.codes.append(result.exit_code)

@@ -76,7 +76,8 @@ class ProofFlags(Flags):
         ),
     ] = None
     memory: Annotated[
-        int | None, typer.Option(metavar="MIB", help="The memory limit of a worker process (default 2048).")
+        int | None,
+        typer.Option(metavar="MIB", help="The memory limit of a solver or a model (default 2048)."),
     ] = None
     seed: Annotated[int | None, typer.Option(metavar="N", help="The solvers' random seed (default 0).")] = (
         None
@@ -156,6 +157,9 @@ class RunFlags(ConfirmFlags):
             "--max-states", metavar="N", help="Explore at most N states of a model (default 1000000)."
         ),
     ] = None
+    verbose: Annotated[
+        bool, typer.Option("--verbose", "-v", help="Print how often each action of a model was taken.")
+    ] = False
 
     def settings(self) -> dict[str, Any]:
         return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}

@@ -75,7 +75,8 @@ class InferFlags(ProofFlags):
         typer.Option("--tla", metavar="FILE", help="Write this behaviour as a module and .cfg for TLC."),
     ] = None
     verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print the lemmas, and the states that block a proof.")
+        bool,
+        typer.Option("--verbose", "-v", help="Print lemmas, coverage, and the states that block a proof."),
     ] = False
     max_states: Annotated[
         int,

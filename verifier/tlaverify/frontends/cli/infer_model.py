@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Literal
 from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
 from tlaverify.api.inferring import infer_question
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.transcript import CheckRow, CheckTable
 from tlaverify.check.session.workspace import Workspace
@@ -26,6 +27,7 @@ from tlaverify.frontends.cli.traces import write_trace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Apply
 from tlaverify.models.modelcheck.results import Status
+from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
@@ -82,6 +84,7 @@ def answer_model(
                 target,
                 partial=flags.partial,
                 cache=caches.outcomes if caches else None,
+                resources=resources_of(prover.options.jobs, prover.options.memory),
             )
             result = infer_question(question, prover, options, printer.listener(), workspace)
             after_search.enter_context(reporting())
@@ -165,7 +168,8 @@ def check_table(report: InferReport) -> CheckTable:
             trace="" if violation is None else "\n".join(trace_lines(violation.trace)),
         )
 
-    return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
+    coverage = action_rows(answer.finding for answer in report.answers)
+    return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings, coverage)
 
 
 def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> None:

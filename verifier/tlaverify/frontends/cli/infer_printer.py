@@ -12,6 +12,7 @@ from tlaverify.frontends.cli.console import MAX_REMARKS, Console
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
+from tlaverify.report.answers.coverage import action_rows, coverage_lines
 from tlaverify.report.answers.table import row_lines, success_line, summary, table_lines
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import Listener
@@ -56,6 +57,8 @@ class Printer:
                 console.conclude([success_line(report)])
             return
         self._section(table_lines(report, console.text_width))
+        if self._verbose and (rows := action_rows(answer.finding for answer in report.answers)):
+            self._section(coverage_lines(rows))
         if not self._verbose and any(a.attempt and not a.attempt.proved for a in report.answers):
             from tlaverify.report.answers.open_checks import open_lines
 

@@ -55,6 +55,7 @@ def prove(
     *,
     only: str | None = None,
     with_remarks: bool = False,
+    verbose: bool = False,
 ) -> int:
     """Check the selected steps and TLC models, and report the results; returns the exit code.
 
@@ -64,6 +65,7 @@ def prove(
                 used.
     only        "proofs" or "models"; None for both.
     with_remarks  whether warnings and notes are printed even in quiet mode.
+    verbose     whether to print the coverage of each model.
     """
     started = time.perf_counter()
     wanted = formats_of(reports)
@@ -96,7 +98,9 @@ def prove(
             run.interrupted or project.unreadable or project.unmatched or files or only == "models"
         ):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
-    models = check_models([] if run.stopped else files, texts, project, run, settings, console=console)
+    models = check_models(
+        [] if run.stopped else files, texts, project, run, settings, console=console, verbose=verbose
+    )
     with reporting():
         run = replace(run, interrupted=run.interrupted or models.interrupted or stop_requested())
         code = _exit_code(run, project, models, settings.strict)

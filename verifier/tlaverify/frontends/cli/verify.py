@@ -33,4 +33,6 @@ def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
     if flags.only == "models" and flags.keywords is not None:
         raise UsageProblem("-k selects proof steps, so it cannot be combined with --only models")
     settings = read_settings(flags.settings())
-    return prove(selectors, flags, settings, flags.reports or (), with_cited, only=flags.only)
+    return prove(
+        selectors, flags, settings, flags.reports or (), with_cited, only=flags.only, verbose=flags.verbose
+    )

@@ -9,9 +9,16 @@
 ``fairness``    whether any behaviour satisfies the fairness conditions.
 ``results``     the types of checks and findings.
 ``model``       a TLC configuration with its module; its checks, and the model to explore.
-``space``       states as integers; actions and formulas are evaluated once for each value of their variables.
+``checks``      what each check asks of states and steps, and the reports of violations.
+``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
+``waves``       the same search for many states at once.
+``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
+``resources``   the number of jobs, and the limit on memory.
+``space``       states as integers, with the cached ``transitions`` and ``formulas``.
+``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
 ``reduction``   SYMMETRY and VIEW.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
+``simplify``    equivalent temporal formulas with smaller automata.
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
 ``tableau``     the automaton of a temporal formula.

@@ -10,6 +10,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -32,6 +33,7 @@ from tlaverify.models.modelcheck.fairness import (
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import without_large_symmetry
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -42,6 +44,7 @@ from tlaverify.models.modelcheck.results import (
     Check,
     Coverage,
     Finding,
+    Progress,
     Status,
 )
 from tlaverify.models.modelcheck.warnings import replaced_in_instances, varying_constants
@@ -95,7 +98,10 @@ class Exploration:
         checks: Sequence[Check],
         listener: ExplorationListener | None = None,
         assumed: Iterable[Hypothesis] = (),
+        *,
+        resources: Resources = ONE_PROCESS,
     ) -> None:
+        self._resources: Final = resources
         self.model: Final = model
         self.listener = listener or ExplorationListener()
         self.refusal: tuple[Diagnostic, ...] = ()
@@ -190,10 +196,16 @@ class Exploration:
     def _new_checker(
         self, finite: FiniteModel, checks: Sequence[Check], violated: Callable[[Check, Finding], None]
     ) -> ModelChecker:
-        def progress(states: int) -> None:
-            self.listener.status(f"exploring the model in {self.model.name}: {states} states")
+        started = time.perf_counter()
 
-        return ModelChecker(finite, checks, self._undecided, violated, progress)
+        def progress(now: Progress) -> None:
+            line = f"exploring the model in {self.model.name}: {now.states} states"
+            if now.states > _FIRST_STATES:
+                rate = now.states / (time.perf_counter() - started)
+                line += f", depth {now.depth}, queue {now.queue}, {rate:.0f} states/s"
+            self.listener.status(line)
+
+        return ModelChecker(finite, checks, self._undecided, violated, progress, resources=self._resources)
 
     def _report(self, check: Check, finding: Finding) -> None:
         if check not in self._hidden:
@@ -249,13 +261,15 @@ class Exploration:
         modules = (m for m in self.model.program.modules.values() if not m.library)
         return any(two_readings(Program({m.name: m}, m)) for m in modules)
 
-    def explore(self, limit: int, sparingly: bool = False) -> None:
-        """Go on until ``limit`` states are known.  For ``sparingly`` see ``ModelChecker.explore``."""
+    def explore(
+        self, limit: int, sparingly: bool = False, *, parallel: bool = False, interim: bool = False
+    ) -> None:
+        """Go on until ``limit`` states are known.  For the other arguments see ``ModelChecker.explore``."""
         if self.checker is None:
             return
         if limit > _STATES_BEFORE_EARLY_WALK and self.checker.model.instance.has_random_steps:
             self._walk_early(self.checker)
-        self.checker.explore(limit, sparingly)
+        self.checker.explore(limit, sparingly, parallel=parallel, interim=interim)
         coverage = self.checker.coverage
         if coverage.complete and not coverage.states:
             self._add_problem(INITIAL, "the model has none, so it satisfies every property")
@@ -304,7 +318,9 @@ class Exploration:
         sparingly = all(check in covered or not checker.is_open(check) for check in self._checks)
         limit = min(max_states, _FIRST_STATES)
         while True:
-            self.explore(limit, sparingly)
+            self.explore(
+                limit, sparingly, parallel=True, interim=_PROVED_LIVENESS_STATES < limit < max_states
+            )
             if until_violated and self.is_violated:
                 return
             if limit == max_states or not checker.needs_states:
@@ -314,13 +330,21 @@ class Exploration:
                 checker.stop_liveness(covered)
         if not sparingly:
             checker.walk(max_states // _STATES_PER_WALK_STEP)
-        elif checker.needs_states and checker.coverage.states < max_states:
-            self._note_early_end()
+        if checker.out_of_memory and covered and not checker.coverage.complete:
+            self._note_early_end(checker.out_of_memory)
+        elif sparingly and checker.needs_states and checker.coverage.states < max_states:
+            self._note_early_end("its states are large or slow to compute, and no check needs more of them")
         self.explore_unreduced(min(max_states, _UNREDUCED_STATES))
+        try:
+            self._check_fairness(checker, max_states)
+        except MemoryLimit as limit_reached:
+            self._add_problem(FAIRNESS, f"none was found, and {limit_reached}")
+
+    def _check_fairness(self, checker: ModelChecker, max_states: int) -> None:
         coverage = checker.coverage
         # Beyond a constraint or the bound, there may be fair behaviours.
         whole = coverage.complete and not coverage.constraints
-        if whole and lacks_fair_behaviour(checker.model.instance, max_states):
+        if whole and lacks_fair_behaviour(checker.model.instance, max_states, self._resources):
             self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
         elif has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES)):
             message = "an action under WF or SF is enabled in a state in which Next does not allow it"
@@ -329,12 +353,9 @@ class Exploration:
             else:
                 self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
 
-    def _note_early_end(self) -> None:
+    def _note_early_end(self, why: str) -> None:
         message = f"only {self.coverage.extent} of the model in {self.model.name} were explored"
-        notes = (
-            "its states are large or slow to compute, and no check needs more of them",
-            "an expression without a value in a later state would not be noticed",
-        )
+        notes = (why, "an expression without a value in a later state would not be noticed")
         self._warnings.append(Diagnostic("weak-check", message, severity="note", notes=notes))
 
     @property

@@ -14,7 +14,8 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.models.modelcheck.liveness import StepTests, find_lasso
+from tlaverify.models.modelcheck.liveness import LassoSearch, StepTests
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch, Resources
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.temporal import both, normal_form
 from tlaverify.models.states.explore import State
@@ -78,21 +79,23 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
         instance.allow(None)
 
 
-def lacks_fair_behaviour(instance: Instance, limit: int) -> bool:
+def lacks_fair_behaviour(instance: Instance, limit: int, resources: Resources = ONE_PROCESS) -> bool:
     """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness."""
-    return has_fair_behaviour(instance, limit) is False
+    return has_fair_behaviour(instance, limit, resources) is False
 
 
-def has_fair_behaviour(instance: Instance, limit: int) -> bool | None:
+def has_fair_behaviour(instance: Instance, limit: int, resources: Resources = ONE_PROCESS) -> bool | None:
     """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states.
 
     limit  the number of states after which the search gives up.
+
+    Raises MemoryLimit.
     """
     if not instance.system.fairness:
         return True
     instance.allow(_ITERATIONS_PER_STATE * (limit + _FIRST_STATES))
     try:
-        found = _search(StateSpace(instance), limit)
+        found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory))
     except (NotExplored, OutOfSteps, RecursionError):
         return None
     finally:
@@ -100,7 +103,7 @@ def has_fair_behaviour(instance: Instance, limit: int) -> bool | None:
     return None if instance.reach.cut and not found else found
 
 
-def _search(space: StateSpace, limit: int) -> bool | None:
+def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
     """Grow the graph depth first, because that soon reaches a cycle or a final state."""
     instance, tests = space.instance, StepTests(space)
     fairness = both([normal_form(instance, formula) for formula in instance.system.fairness])
@@ -111,6 +114,7 @@ def _search(space: StateSpace, limit: int) -> bool | None:
     size = _FIRST_STATES
     while True:
         while len(graph) < size:
+            memory.check()
             if not stack:
                 stack += map(space.key, islice(initial, 1))
                 roots += stack
@@ -121,7 +125,7 @@ def _search(space: StateSpace, limit: int) -> bool | None:
                 stack += graph[key]
         if not roots:
             return None
-        if find_lasso(fairness, list(dict.fromkeys(roots)), graph, tests) is not None:
+        if LassoSearch(list(dict.fromkeys(roots)), graph, tests, memory.check).find(fairness) is not None:
             return True
         if len(graph) < size:
             return False

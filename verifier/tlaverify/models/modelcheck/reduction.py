@@ -10,14 +10,17 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from functools import lru_cache
+from functools import cache
 from typing import Final
 
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.term import Symbol, Term, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Function, Model, Value, pairs
 from tlaverify.models.modelcheck.model import FiniteModel
-from tlaverify.models.modelcheck.space import BITS, FIELD, StateSpace
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.states.cells import Cell, Memo, Part, Projection
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import components
 
 _MAX_GROUP_SIZE: Final = 1_000
 """A fingerprint applies every permutation. With 13,824 of them, 625 initial states took over five minutes."""
@@ -35,28 +38,39 @@ def without_large_symmetry(model: FiniteModel) -> FiniteModel:
 def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:
     """A function that maps the keys of states that count as the same to one number.  Raises NotExplored."""
     group = [_permuting(p) for p in _group(space.instance.value(symmetry) if symmetry else frozenset())]
-    if view is not None:
-        value_of = space.evaluator(view, formula=False)
-        orbits: dict[Value, int] = {}
+    variables, layout = space.instance.system.variables, space.layout
+    named: dict[Term, Symbol] = {ref(variable): variable for variable in variables}
+    terms = [*named] if view is None else list(components(view, space.instance.own_definitions))
+    seen = [named[term] for term in terms if term in named]
+    if not seen and view is not None:
+        terms = [view]  # as it is written, so that a failure has its place
+    # A component of the view that is not a variable gets a cell of its own.
+    computed = [(space.evaluator(term, formula=False), Cell(layout)) for term in terms if term not in named]
+    visible = space.projection(seen)
 
-        def of_view(key: int) -> int:
-            value = value_of(key, key)
-            if value not in orbits:
-                number = len(orbits)
-                orbits.update((permute(value), number) for permute in group)
-            return orbits[value]
+    def viewed(key: int) -> int:
+        return key & visible.mask | sum([cell.codes[value(key, key)] for value, cell in computed])
 
-        return of_view
-
-    def images(variable: int) -> Callable[[int], tuple[int, ...]]:
-        """For the number of a value, the fields of its images under all permutations."""
-        values, at = space.values[variable], variable * BITS
-        return lru_cache(_MAX_CACHED_VALUES)(
-            lambda number: tuple([space.number(variable, permute(values[number])) << at for permute in group])
+    def images(part: Part) -> dict[int, list[int]]:
+        """For the code of a value, the codes of its images under all permutations."""
+        return Memo(
+            lambda code: [code, *[part.codes[permute(part.values[code])] for permute in group[1:]]],
+            _MAX_CACHED_VALUES,
         )
 
-    fields = [(images(i), i * BITS) for i, _ in enumerate(space.values)]
-    return lambda key: min(map(sum, zip(*[row(key >> at & FIELD) for row, at in fields], strict=True)))
+    @cache
+    def tables() -> list[
+        tuple[dict[int, list[int]], Projection]
+    ]:  # the parts exist only after the first state
+        parts = [part for part, variable in zip(layout.variables, variables, strict=True) if variable in seen]
+        return [(images(part), part.field) for part in (*parts, *(cell for _, cell in computed))]
+
+    def least_image(key: int) -> int:
+        charge(Operation.TRANSITION, 2 * len(group) + len(seen))
+        key = viewed(key) if computed else key
+        return min(map(sum, zip(*[table[key & field.mask] for table, field in tables()], strict=True)))
+
+    return least_image if len(group) > 1 else viewed
 
 
 def _group(generators: Value) -> list[dict[Value, Value]]:

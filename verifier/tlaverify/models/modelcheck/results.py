@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 
 from tlaverify.kernel.sequent import Place
@@ -87,6 +87,25 @@ class Violation:
 
 
 @dataclass(frozen=True, slots=True)
+class ActionCoverage:
+    """How many steps an action has taken from the explored states, and how many led to a new state."""
+
+    name: str
+    place: Place
+    taken: int
+    new_states: int
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """The number of known states, of those on the path to the newest, and of those still to be expanded."""
+
+    states: int
+    depth: int
+    queue: int
+
+
+@dataclass(frozen=True, slots=True)
 class Coverage:
     """How much of a model was explored.
 
@@ -98,6 +117,8 @@ class Coverage:
     reductions   ``SYMMETRY`` and ``VIEW``, if they were used.
     walked       the number of steps in random walks beyond these states.
     stopped      why the exploration cannot be completed; empty if it only reached a limit or was not needed.
+    out_of_memory  whether the memory has limited it.
+    actions      the counts of each action, without random walks.
     """
 
     model: str = ""
@@ -108,6 +129,8 @@ class Coverage:
     reductions: tuple[str, ...] = ()
     walked: int = 0
     stopped: str = ""
+    out_of_memory: bool = field(default=False, compare=False)
+    actions: tuple[ActionCoverage, ...] = field(default=(), compare=False)
 
     @property
     def count(self) -> str:

@@ -13,10 +13,11 @@ from dataclasses import dataclass
 from itertools import product
 from typing import Literal, TypeAlias
 
+from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import show
-from tlaverify.models.modelcheck.space import Bindings
+from tlaverify.models.modelcheck.ground import Bindings
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
@@ -144,6 +145,8 @@ class _Translation:
     def __init__(self, instance: Instance) -> None:
         self._instance = instance
         self._temporal: dict[Term, bool] = {}
+        self._opened: dict[object, tuple[tuple[Bound, ...], Term]] = {}
+        """A nested quantifier gets the same variables each time, so that its atoms are compiled once."""
         self.strong_fairness = 0
         """The number of SF conditions that were translated."""
 
@@ -169,7 +172,9 @@ class _Translation:
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))
         term = unfold_head(term, self._instance.own_definitions)
         if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
-            cases = [self.of(term.body, (*bindings, *row)) for row in self._rows(term, bindings)]
+            names = tuple(bound.symbol.name for bound in term.bounds)
+            bounds, body = self._opened.setdefault((term, names), open_bind(term))
+            cases = [self.of(body, (*bindings, *row)) for row in self._rows(bounds, bindings)]
             return both(cases) if term.binder is Binder.FORALL else either(cases)
         if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:
             raise _unsupported(term)
@@ -211,11 +216,11 @@ class _Translation:
                 return always(either([negated(a), eventually(b)]))
         raise _unsupported(term)
 
-    def _rows(self, term: Bind, bindings: Bindings) -> Iterator[Bindings]:
+    def _rows(self, bounds: Iterable[Bound], bindings: Bindings) -> Iterator[Bindings]:
         """All values of the quantifier's variables."""
         instance, known = self._instance, dict(bindings)
         columns = []
-        for bound in term.bounds:
+        for bound in bounds:
             if bound.domain is None or instance.reads(bound.domain).now:
                 raise NotExplored("a quantifier around a temporal formula has no constant domain")
             elements = instance.call(instance.function(bound.domain, list(known)), (), *known.values())

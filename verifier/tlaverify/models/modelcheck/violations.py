@@ -71,7 +71,7 @@ def violation_of(
 
 
 def _action(space: StateSpace, before: int, after: int) -> ActionTaken:
-    number = space.action_between(before, after)
+    number = space.transitions.action_between(before, after)
     try:
         return action_between(space.instance, number, space.state(before), space.state(after))
     except NotExplored:  # as a test of a given step, the action may have no value

@@ -2,6 +2,8 @@
 
 ``instance``    ``Instance``: a system with values for its constants, compiled to Python functions.
 ``explore``     breadth-first search; ``Reached`` holds the states and their shortest paths.
+``cells``       states as integers, with a bit field for each ``f[p][q]``.
+``tracking``    states that record which cells are read.
 ``assuming``    whether an instance satisfies the ASSUMEs.
 ``compile/``    the compiler from terms and actions to Python.
 ``constants/``  values of the constants for small instances.

@@ -22,6 +22,7 @@ from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import (
     Function,
+    LazySet,
     Model,
     NoValue,
     Order,
@@ -35,11 +36,13 @@ from tlaverify.models.states.compile.exact import SymbolValues
 from tlaverify.models.states.compile.expressions import TermCompiler
 from tlaverify.models.states.compile.facts import Reads, TermProperties
 from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.explore import Reached, State, explore
 from tlaverify.models.states.problems import MIXED, AssertionFailed, Fault, NotExplored
+from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
 
 FAILURES = (
@@ -107,7 +110,7 @@ class Instance:
             self.constants, definitions, lambda: self._writer.names["step"](), self.order, self.replaced
         )
         known = runtime(self.order, self.reach, self._meaning.departures, like_tlc)
-        known["at_next_level"] = self._at_next_level
+        known.update(at_next_level=self._at_next_level, KEPT=KEPT, TrackedSuccessor=TrackedSuccessor)
         facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
         self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
@@ -138,6 +141,12 @@ class Instance:
 
     def note_departure(self, text: str) -> None:
         self._meaning.departures[text] = None
+
+    def note_all(self, departures: Iterable[str], relied: Iterable[str], cut: bool) -> None:
+        """Take over what a copy of this instance has met in another process."""
+        self._meaning.departures.update(dict.fromkeys(departures))
+        self._writer.facts.relied.update(dict.fromkeys(relied))
+        self.reach.cut |= cut
 
     @property
     def registers(self) -> dict[tuple[Value, Value], Value]:
@@ -288,10 +297,13 @@ class Instance:
         """The reachable states, at most ``limit``; see ``explore.explore``."""
         return explore(self, limit, keep, until, allow)
 
-    def allow(self, count: int | None, answers: int | None = None) -> None:
+    def allow(self, count: int | None, answers: int | None = None, metered: bool = False) -> None:
         """From now on, raise OutOfSteps after ``count`` iterations, or after the evaluator was asked for
-        ``answers`` values that generated code cannot compute.  None sets no limit."""
-        self._writer.names["step"] = steps(count)
+        ``answers`` values that generated code cannot compute.  None sets no limit.
+
+        metered  whether to charge the meter for the iterations.
+        """
+        self._writer.names["step"] = steps(count, metered)
         self._meaning.answers = answers
 
     @contextmanager
@@ -358,6 +370,26 @@ class Instance:
         found: Callable[..., Sequence[Value]] = self._function(term, params, write)
         return found
 
+    def constant_elements(
+        self, term: Term, bindings: Mapping[Symbol, Value], most: int
+    ) -> Sequence[Value] | None:
+        """A set's elements in order; None unless it is the same in all states and has ``most`` or fewer."""
+        if self.reads(term) != Reads():
+            return None
+        own = {symbol: value for symbol, value in bindings.items() if symbol in term.free}
+        found = self.call(self._function(term, [*own], self._writer.raw), (), *own.values())
+        if not isinstance(found, frozenset | LazySet):
+            return None
+        size = found.size() if isinstance(found, LazySet) else len(found)
+        if size is None or size > most:
+            return None
+        elements: Sequence[Value] = self.call(lambda: list(self._writer.names["each"](found)))
+        return elements
+
+    def is_native(self, term: Term) -> bool:
+        """Whether generated code ignores the definition of the term's outermost operator."""
+        return self._writer.facts.standard_name(term) in NATIVE | AS_IN_TLC
+
     def _function(self, term: Term, params: Sequence[Symbol], write: Callable[..., str]) -> Any:
         w = self._writer
 
@@ -379,6 +411,39 @@ class Instance:
             self._sizes[self._functions[key]] = self._size(term)
             charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
         return self._functions[key]
+
+    @cached_property
+    def _tracking_writer(self) -> TermCompiler:
+        return self._writer.tracking()
+
+    def is_trackable(self, term: Term) -> bool:
+        """Whether the states alone determine the term's value."""
+        return not self.reads_level(term) and not self._writer.facts.random(term)
+
+    def tracked(
+        self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool
+    ) -> Callable[..., Any]:
+        """Compile a formula, or the generator of an action, for the states of ``tracking.py``.
+
+        The arguments are as for ``function``.  The code raises FAILURES, also in some cases in which the
+        ordinary code has a result.
+
+        params  the free variables, with all values that they will get.
+        """
+        w = self._tracking_writer
+        bound = {p: element_of(values).named(w.fresh("p")) for p, values in params.items()}
+
+        def write() -> Any:
+            if action:
+                return w.names[write_generator(w, term, False, None, bound)]
+            states = ["S", "T"] if self.reads(term).after else ["S"]
+            name, head = w.fresh("f"), ", ".join([*states, *(v.text for v in bound.values())])
+            return w.define(name, f"def {name}({head}):\n return {w.truth(term, w.whole_step(bound))}\n")
+
+        found: Callable[..., Any] = self._compiling(write)
+        self._sizes[found] = self._size(term)
+        charge(Operation.COMPILED_NODE, _COMPILATION_CALLS * self._sizes[found])
+        return found
 
     def _size(self, term: Term) -> int:
         """Estimate the nodes that one call evaluates.

@@ -11,6 +11,7 @@ from tlaverify.models.modelcheck.results import Status
 from tlaverify.models.modelcheck.warnings import is_about_initial_states
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.report.answers.answer_text import violation_lines
+from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.table import explored_summary
 from tlaverify.search.answers.answer import CheckAnswer
 
@@ -26,7 +27,11 @@ def explored_table(
     title: str, system: TransitionSystem, outcomes: Sequence[CheckOutcome], width: int
 ) -> CheckTable:
     """A row for each check.  ``width`` is that of the traces."""
-    return CheckTable(title, tuple(_row(system, outcome, width) for outcome in outcomes))
+    return CheckTable(
+        title,
+        tuple(_row(system, outcome, width) for outcome in outcomes),
+        coverage=action_rows(outcome.finding for outcome in outcomes),
+    )
 
 
 def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRow:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
+from tlaverify.check.session.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
 from tlaverify.kernel.dataclass import dataclass
@@ -14,6 +15,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
 from tlaverify.report.answers.table import summary
@@ -168,6 +170,7 @@ class ReportJson:
     checks: Sequence[CheckJson]
     written: str | None
     models: Sequence[JsonObject] = ()
+    coverage: Sequence[ActionRow] = ()
 
 
 def describe_report(report: InferReport, written: str | None = None) -> ReportJson:
@@ -183,6 +186,7 @@ def describe_report(report: InferReport, written: str | None = None) -> ReportJs
         configuration=None if subject.model is None else subject.model.place.path,
         checks=[_describe_check(answer) for answer in report.answers],
         written=written,
+        coverage=action_rows(answer.finding for answer in report.answers),
     )
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final
 
-from tlaverify.check.session.transcript import CheckRow, CheckTable
+from tlaverify.check.session.transcript import ActionRow, CheckRow, CheckTable
 from tlaverify.report.html.markup import Html, join, tag
 from tlaverify.report.html.words import badge
 
@@ -24,9 +24,21 @@ def checks_section(tables: Sequence[CheckTable]) -> Html | None:
 
 
 def _table(table: CheckTable) -> Html:
-    head = tag("thead", tag("tr", *(tag("th", word, scope="col") for word in ("check", "result", "details"))))
-    body = tag("tbody", *map(_row, table.rows))
-    return join([tag("h2", table.title), tag("div", tag("table", head, body), class_="wide")])
+    parts = [tag("h2", table.title), _grid(("check", "result", "details"), map(_row, table.rows))]
+    if table.coverage:
+        counts = _grid(("action", "line", "taken", "new states"), map(_action_row, table.coverage))
+        parts.append(tag("details", tag("summary", "coverage"), counts))
+    return join(parts)
+
+
+def _grid(columns: Sequence[str], rows: Iterable[Html]) -> Html:
+    head = tag("thead", tag("tr", *(tag("th", word, scope="col") for word in columns)))
+    return tag("div", tag("table", head, tag("tbody", *rows)), class_="wide")
+
+
+def _action_row(row: ActionRow) -> Html:
+    numbers = (tag("td", str(number)) for number in (row.line, row.taken, row.new_states))
+    return tag("tr", tag("th", row.action, scope="row"), *numbers)
 
 
 def _row(row: CheckRow) -> Html:

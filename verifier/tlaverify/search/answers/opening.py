@@ -11,6 +11,7 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.hypotheses import rename
 from tlaverify.models.modelcheck.exploration import Exploration, ExplorationListener
+from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import MODEL, Finding, Status
 from tlaverify.models.systems.read import in_module
 from tlaverify.search.answers.subject import Question, Subject
@@ -37,6 +38,7 @@ def open_exploration(
     workspace: Workspace,
     roots: Sequence[Path],
     listener: ExplorationListener,
+    resources: Resources,
 ) -> OpenedModel:
     """Begin to explore the subject's model for its checks.  Raises DiagnosticError for a wrong ``--assume``.
 
@@ -49,7 +51,7 @@ def open_exploration(
     wider, added = open_module(workspace, Path(system.module.path), tuple(roots), question.assumed, ())
     facts = (fact.hypothesis for fact in in_module(system, wider).assumptions)
     assumed = [rename(h, "", h.place) for h in facts if h.name in added.assumed]
-    exploration = Exploration(model, system, subject.checks, listener, assumed)
+    exploration = Exploration(model, system, subject.checks, listener, assumed, resources=resources)
     terms = [*system.assumed, *(check.formula for check in subject.checks if check.formula is not None)]
     unfit = exploration.refusal and question.configuration is None and not exploration.replaced_in(terms)
     if question.properties and (exploration.excluded or unfit):

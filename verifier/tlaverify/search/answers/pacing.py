@@ -22,7 +22,9 @@ class PacedExploration:
     spent  the nominal seconds that they took.
     """
 
-    def __init__(self, exploration: Exploration, max_states: int) -> None:
+    def __init__(self, exploration: Exploration, max_states: int, parallel: bool = False) -> None:
+        """``parallel``: whether to use all jobs.  The work that is counted then depends on their number."""
+        self._parallel = parallel
         self._exploration, self._max_states = exploration, max_states
         self.limit = 0
         self.spent = 0.0
@@ -35,7 +37,7 @@ class PacedExploration:
             return False
         self.limit = min(states, max(_FIRST_STATES, int(growth * self.limit)))
         began = seconds_spent()
-        self._exploration.explore(self.limit)
+        self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += seconds_spent() - began
         if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states

@@ -32,6 +32,7 @@ from tlaverify.models.modelcheck.instances import (
     lacks_fair_behaviours,
     lacks_initial_state,
 )
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -124,6 +125,7 @@ class InferOptions:
     partial     whether an attempt that fails gets the text of its unfinished proof.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
     cache       keeps the results of obligations, so that a later run does not prove them again.
+    resources   the processes and the memory for the exploration of the model.
     """
 
     roots: tuple[Path, ...] = ()
@@ -133,6 +135,7 @@ class InferOptions:
     prove: bool = True
     partial: bool = False
     cache: SqliteCache | None = None
+    resources: Resources = ONE_PROCESS
 
 
 def answer_question(
@@ -265,6 +268,7 @@ class _Session:
             self._workspace,
             self._options.roots,
             listener,
+            resources=self._options.resources,
         )
         self._exploration, self._unexplored = opened.exploration, opened.unexplored
         self._warn(opened.warnings)
@@ -284,7 +288,7 @@ class _Session:
     @cached_property
     def _paced(self) -> PacedExploration:
         assert self._exploration is not None
-        return PacedExploration(self._exploration, self._options.max_states)
+        return PacedExploration(self._exploration, self._options.max_states, parallel=not self._options.prove)
 
     def _explore(self, states: int, seconds: float) -> None:
         if self._exploration is not None:

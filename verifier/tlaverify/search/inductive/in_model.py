@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
@@ -37,7 +38,12 @@ def check_in_model(
     checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
     subject = replace(search.subject, checks=checks)
     opened = open_exploration(
-        search.question, subject, search.workspace, search.roots, ExplorationListener(status=search.status)
+        search.question,
+        subject,
+        search.workspace,
+        search.roots,
+        ExplorationListener(status=search.status),
+        resources=resources_of(search.prover.options.jobs, search.prover.options.memory),
     )
     if (exploration := opened.exploration) is None:
         return ModelOutcome(warnings=opened.warnings)

@@ -14,6 +14,7 @@ from tlaverify.check.ledger.violations import find_violations, models_of
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
 from tlaverify.check.session.project import open_files
 from tlaverify.check.session.prove import Prover
@@ -277,7 +278,10 @@ class _ModuleRepairer:
         bench, options = self._bench, self._options
         users = dependents(bench.path, options.others)
         elsewhere = [f for f in users if not _same(f.parent, bench.path.parent)]
-        models, errors = models_of(program, bench.workspace, bench.roots, options.skipped, elsewhere)
+        resources = resources_of(bench.prover.options.jobs, bench.prover.options.memory)
+        models, errors = models_of(
+            program, bench.workspace, bench.roots, options.skipped, elsewhere, resources=resources
+        )
         for file, error in errors.items():
             self._note(f"{file} is not tested: {error.message}")
             self._untested = True

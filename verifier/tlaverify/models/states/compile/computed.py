@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 from typing import Any, Final
 
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.choose import RESERVED
 from tlaverify.models.evaluate.kinds import all_alike
@@ -104,7 +105,7 @@ def _explicit(value: Any) -> Any:
     return value
 
 
-def _apply(f: Any, x: Any) -> Any:
+def apply(f: Any, x: Any) -> Any:
     if type(f) is tuple:
         if type(x) is int and 0 < x <= len(f):
             return f[x - 1]
@@ -138,10 +139,10 @@ def _except(f: Any, x: Any, value: Any) -> Any:
     return f
 
 
-def _update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
+def update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
     """``[f EXCEPT ![x] = change(@)]``."""
     inside = 0 < x <= len(f) if type(f) is tuple and type(x) is int else type(f) is Function and x in f
-    return _except(f, x, change(_apply(f, x)) if inside else None)
+    return _except(f, x, change(apply(f, x)) if inside else None)
 
 
 def _domain(f: Any) -> Value:
@@ -220,18 +221,30 @@ def _no_case() -> Any:
     raise NoValue("no case of CASE holds")
 
 
-def steps(count: int | None) -> Callable[[], None]:
+_STEPS_PER_CHARGE: Final = 10_000
+
+
+def steps(count: int | None, metered: bool = False) -> Callable[[], None]:
     """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
 
     The function is an iterator's ``__next__``, the cheapest kind of call in Python.
+
+    metered  whether the calls are charged to the meter, so that even one long evaluation can be paused.
     """
+
+    def block(left: int) -> Iterator[None]:
+        if left != count:
+            charge(Operation.COMPILED_NODE, _STEPS_PER_CHARGE)
+        return itertools.repeat(None, min(left, _STEPS_PER_CHARGE))
 
     def spent() -> None:
         raise OutOfSteps
 
     if count is None:
         return itertools.repeat(None).__next__
-    return itertools.chain(itertools.repeat(None, count), iter(spent, 0)).__next__
+    blocks = map(block, range(count, 0, -_STEPS_PER_CHARGE))
+    allowed = itertools.chain.from_iterable(blocks) if metered else itertools.repeat(None, count)
+    return itertools.chain(allowed, iter(spent, 0)).__next__
 
 
 def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: bool) -> dict[str, Any]:
@@ -259,8 +272,10 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
     def possible(states: Iterator[Any]) -> bool:
         """Whether ``states`` is non-empty. Raises Undecided if it is empty after only a partial search."""
         before, reach.cut = reach.cut, False
-        found = any(True for _ in states)
-        cut, reach.cut = reach.cut, before
+        try:
+            found, cut = any(True for _ in states), reach.cut
+        finally:
+            reach.cut = before
         if cut and not found:
             _infinite()
         return found
@@ -292,9 +307,9 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         "Computed": Computed,
         "recursive": _recursive,
         "whole": _explicit,
-        "apply": _apply,
+        "apply": apply,
         "except_": _except,
-        "update": _update,
+        "update": update,
         "domain": _domain,
         "interval": _interval,
         "multiply": _multiply,

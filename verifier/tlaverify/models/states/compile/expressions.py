@@ -10,13 +10,14 @@ a failure in the module.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from copy import copy
 from dataclasses import replace
-from functools import lru_cache
+from itertools import count
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.binders import let
 from tlaverify.kernel.operators import NUMBERS
-from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -40,6 +41,7 @@ from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.models.states.compile.membership import Sets, kind_in
+from tlaverify.models.states.compile.memos import remembering
 from tlaverify.models.states.compile.operators import FORMULAS, value_of
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
@@ -50,8 +52,6 @@ from tlaverify.obligations.recursion import for_given_operators
 _MAX_DEPTH: Final = 30
 """A term nested this deep moves into its own function. Python allows at most 200 nested parentheses."""
 
-_MEMO_SIZE: Final = 1024
-"""Size of the memo table of an operator such as ``Quorums(S)``."""
 _RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 
 Write: TypeAlias = Callable[[Term, CodeScope], str]
@@ -82,14 +82,21 @@ class TermCompiler:
         self.meaning = meaning
         self.measures: dict[Term, tuple[int, int, bool] | None] = {}  # filled by quantified.py
         self.sets = Sets(self.keep)
-        self._count = 0
+        self.tracked = False
+        self._numbers = count(1)
         self._functions: dict[object, str] = {}
         self.generators: dict[object, str] = {}  # of actions that are defined by recursion
         self._once: dict[tuple[Term, bool], str | None] = {}
 
+    def tracking(self) -> TermCompiler:
+        """A compiler whose code takes tracked states (``tracked.py``).  It shares names and constants."""
+        other = copy(self)
+        other.tracked, other._functions, other.generators = True, {}, {}
+        other._once = dict(self._once)  # which term is compiled first must not change the ordinary code
+        return other
+
     def fresh(self, prefix: str) -> str:
-        self._count += 1
-        return f"{prefix}{self._count}"
+        return f"{prefix}{next(self._numbers)}"
 
     def keep(self, value: Any) -> str:
         """Return Python source for a value: a literal, or a fresh name bound to the value."""
@@ -315,6 +322,8 @@ class TermCompiler:
     def composed(self, term: Term, here: CodeScope) -> str:
         r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
         assert isinstance(term, Apply)
+        if self.tracked:
+            return "fail('the state between two composed actions has no cells')"
         free = {s: v for s, v in here.bound.items() if s in term.free}
         names = {s: v.named(self.fresh("p")) for s, v in free.items()}
         first, second = (write_generator(self, a, False, self.source.place(a), names) for a in term.args)
@@ -416,9 +425,7 @@ class TermCompiler:
                     usual = self.truth if is_formula else self.raw
                     text = (write or usual)(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
-                fixed = not (states or self.facts.by_level(body) or any(v.delayed or v.raw for v in given))
-                if fixed and _lists_subsets(body):
-                    self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
+                self.names[name] = remembering(self, self.names[name], body, given)
             except BaseException:  # no function was defined for the name, so the next call must start over
                 del self._functions[key]
                 raise
@@ -441,9 +448,3 @@ class TermCompiler:
         text = self._truth(term, inner) if self.facts.formula(term) else self._raw(term, inner)
         self.define(name, f"def {name}({', '.join(params)}):\n return {text}\n")
         return f"{name}({', '.join([now, after, *(v.text for v in given)])})"
-
-
-def _lists_subsets(term: Term) -> bool:
-    """Whether a variable of the term ranges over all subsets of a set, which is slow to evaluate."""
-    binders_ = (t for t in subterms(term) if isinstance(t, Bind))
-    return any(is_builtin(b.domain, "SUBSET") for t in binders_ for b in t.bounds)

@@ -10,6 +10,7 @@ from tlaverify.kernel.binders import lambda_, open_first
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of
+from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
 
 if TYPE_CHECKING:
@@ -25,7 +26,7 @@ def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth:
     write_truth  translates e instead of ``w.truth``, if it is a formula with parameters.
     """
     first, rest = open_first(term)
-    if must_inline(first, rest, w.facts.definitions):
+    if must_inline(first, rest, w.facts.definitions) or (is_alias(w, first.body) and not first.recursive):
         return write(inline(first, rest), here)
     if first.params:
         text, var = _operator(w, first, w.fresh("v"), here, write_truth or w.truth)

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from functools import lru_cache
 from operator import call
 from typing import TYPE_CHECKING, Any, Final
 
@@ -37,6 +38,7 @@ from tlaverify.models.states.compile.views import CodeScope, Var, kind_name
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
+_MAX_CACHED: Final = 1024
 _NAME: Final = re.compile(r"\bplain\d+\b")
 _HEAD: Final = re.compile(r"def .*:\n")
 
@@ -94,7 +96,8 @@ def member_of(s: Value, by_size: bool = False) -> Callable[[Value], bool]:
     It recognises elements by their form, and asks ``member`` about all other values.
     """
     fits = _recogniser(s)
-    return lambda x: fits(x) or member(x, s, by_size)
+    ask = lru_cache(_MAX_CACHED)(lambda x: member(x, s, by_size))
+    return lambda x: fits(x) or ask(x)
 
 
 def _recogniser(s: Value) -> Callable[[Any], bool]:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final, TypeAlias
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
 from tlaverify.models.evaluate.rules import STRICT
 from tlaverify.models.evaluate.values import LazySet
+from tlaverify.models.states.compile import tracked
 from tlaverify.models.states.compile.binders import comprehension
 from tlaverify.models.states.compile.cases import cases
 from tlaverify.models.states.compile.entries import is_applied_lazily
@@ -76,6 +77,8 @@ def _is_eta_expansion(x: Term, tuple_: Term) -> bool:
 
 
 def _equal(w: TermCompiler, args: Args, here: CodeScope) -> str:
+    if (by_cells := tracked.equation(w, args[0], args[1], here)) is not None:
+        return by_cells
     if all(w.facts.formula(a) for a in args):
         return f"({w.truth(args[0], here)} == {w.truth(args[1], here)})"
     kinds = [w.kind(a, here) for a in args]
@@ -116,7 +119,8 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
             found = w.keep(known)
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
     code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
-    if code is not None and code.startswith("S["):  # a whole variable of the present state
+    # A whole variable of the present state is read when the function starts, which tracked code must avoid.
+    if code is not None and code.startswith("S[") and not w.tracked:
         kind = kind_in(w, item, here)
         if kind is not None:
             return f"({w.value(item, here)} in {w.sets.name(code, kind)})"
@@ -205,6 +209,8 @@ def _case(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     f, x = args
+    if (cell := tracked.read(w, builtin("APPLY", f, x), here)) is not None:
+        return cell
     if isinstance(f, Apply) and f.op.kind is Kind.BOUND and not f.args and isinstance(x, Num):
         var = here.bound[f.op]
         if 0 < x.value <= var.length:
@@ -272,7 +278,7 @@ VALUES: Final[dict[str, Rule]] = {
     "{}": lambda w, a, h: _all("frozenset((", "))")(w, a, h) if a else "EMPTY",
     "\\X": lambda w, a, h: f"Product(({''.join(f'{w.raw(s, h)}, ' for s in a)}))",
     "APPLY": _application,
-    "DOMAIN": _raw("domain({0})"),
+    "DOMAIN": lambda w, a, h: f"domain({tracked.read(w, a[0], h, only_domain=True) or w.raw(a[0], h)})",
     "[->]": _raw("FunctionSet({0}, {1})"),
     "EXCEPT": update,
     "<<>>": _all("("),

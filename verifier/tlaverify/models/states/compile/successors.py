@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
-from tlaverify.models.states.compile import binders, lets
+from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
 from tlaverify.models.states.compile.facts import is_constructor
 from tlaverify.models.states.compile.membership import element_of
@@ -58,8 +58,8 @@ def write_generator(
     name = name or w.fresh("g")
     given = dict(bound or {})
     writer = _Writer(w, initial, whole, place)
-    state = writer.with_values(StateView(dict.fromkeys(w.variables), "None"), known)
-    values = [state.codes[v] or "" for v in known]
+    state = writer.with_values(StateView(dict.fromkeys(w.variables), "None", tracked=w.tracked), known)
+    values = [state.assigned[v] for v in known]
     writer.line(0, f"def {name}({', '.join(['S', *(v.text for v in given.values()), *values])}):")
     writer.emit((_Item(formula, given, w.source.owner),), state, 1)
     writer.line(1, "return")
@@ -167,7 +167,7 @@ class _Writer:
             prime = "" if self.initial else "'"
             self._refuse(NotExplored(f"nothing gives {open_ones[0]}{prime} a value", self._place), depth)
             return
-        self.line(depth, f"yield {state.text if self.w.variables else '()'}")
+        self.line(depth, f"yield {state.row}")
 
     def _emit_unassigned(self, todo: _Todo, state: StateView, depth: int) -> None:
         item = todo[0]
@@ -331,8 +331,9 @@ class _Writer:
             if variable is not None and not self._missing(other, state):
                 if side is right:
                     self._beyond_tlc()
-                name = self._names[variable]
-                self.line(depth, f"{name} = {self.w.value(other, self._here(item, state))}", item.term)
+                name, here = self._names[variable], self._here(item, state)
+                value = tracked.next_value(self.w, variable, other, here) or self.w.value(other, here)
+                self.line(depth, f"{name} = {value}", item.term)
                 self.emit((*before, *after), state.with_value(variable, name), depth)
                 return True
         parts, others = self._parts(left), self._parts(right)
@@ -464,6 +465,7 @@ class _Writer:
         if not first.recursive and (
             lets.must_inline(first, rest, self.w.facts.definitions)
             or (self.w.like_tlc and has_branches(self.w, first.body))
+            or tracked.is_alias(self.w, first.body)
             or changes.after
             or (self.initial and changes.now)
         ):
@@ -533,7 +535,7 @@ class _Writer:
         here, reads = self._here(item, state), w.facts.body_reads(definition)
         new = (reads.now if self.initial else reads.after) - state.known
         arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in term.args)
-        given = ["S", *arguments, *(state.codes[v] or "" for v in known)]
+        given = ["S", *arguments, *(state.assigned[v] for v in known)]
         targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
         self.line(depth, f"for {targets}in {name}({', '.join(given)}):", term)
         self.line(depth + 1, "step()")

@@ -22,14 +22,18 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     """Translate ``EXCEPT(f, x, e)``; if e mentions the old value ``f[x]``, it is computed once."""
     f, x, value = args
     old = builtin("APPLY", f, x)
-    symbol = fresh("old")
-    new = _replaced(value, old, ref(symbol), {})
     function, argument = w.value(f, here), w.value(x, here)
-    if new is value and w.is_total(value, here):  # otherwise it may have no value outside the domain
+    # Any other value may be undefined outside the domain.
+    if w.is_total(value, here) and _replaced(value, old, f, {}) is value:
         return f"except_({function}, {argument}, {w.value(value, here)})"
-    name = w.fresh("x")
-    inner = w.value(new, here.binding({symbol: Var(name)}))
-    return f"update({function}, {argument}, lambda {name}: {inner})"
+    return f"update({function}, {argument}, {new_entry(w, old, value, here)})"
+
+
+def new_entry(w: TermCompiler, old: Term, value: Term, here: CodeScope) -> str:
+    """The source of a function that computes ``value`` from the value of its subterm ``old``."""
+    symbol, name = fresh("old"), w.fresh("x")
+    new = _replaced(value, old, ref(symbol), {})
+    return f"lambda {name}: {w.value(new, here.binding({symbol: Var(name)}))}"
 
 
 def _replaced(term: Term, old: Term, new: Term, done: dict[Term, Term]) -> Term:

@@ -62,10 +62,14 @@ class StateView:
 
     codes  the expression for each variable's value; None if it has no value yet.
     text   the expression for the whole state.
+    assigned  the Python variables that an action has assigned.
+    tracked   whether these may hold a ``tracking.Change`` in place of a value.
     """
 
     codes: Mapping[Symbol, str | None]
     text: str
+    assigned: Mapping[Symbol, str] = field(default_factory=dict)
+    tracked: bool = False
 
     @staticmethod
     def of(name: str, variables: Iterable[Symbol]) -> StateView:
@@ -74,8 +78,14 @@ class StateView:
 
     def with_value(self, variable: Symbol, code: str) -> StateView:
         """The state after the variable has got a value."""
-        codes = {**self.codes, variable: code}
-        return StateView(codes, f"({' '.join(f'{c},' for c in codes.values())})")
+        value = f"S.after({code}, {[*self.codes].index(variable)})" if self.tracked else code
+        new = replace(self, codes={**self.codes, variable: value}, assigned={**self.assigned, variable: code})
+        return replace(new, text=f"TrackedSuccessor(S, {new.row})" if self.tracked else new.row)
+
+    @property
+    def row(self) -> str:
+        """The tuple of all that was assigned, with None for the other variables."""
+        return f"({' '.join(f'{self.assigned.get(v)},' for v in self.codes)})"
 
     @property
     def known(self) -> frozenset[Symbol]:

@@ -8,6 +8,11 @@ import sys
 from pathlib import Path
 
 _PAGE = 4096
+_CONTROL_GROUPS = (
+    ("/sys/fs/cgroup", "memory.max", "anon"),
+    ("/sys/fs/cgroup/memory", "memory.limit_in_bytes", "total_rss"),
+)
+"""For both versions: the folder, the file with the limit, and the statistic that leaves out cached files."""
 
 
 def resident(pid: int) -> int | None:
@@ -27,6 +32,23 @@ def resident(pid: int) -> int | None:
         return int(done.stdout) // 1024
     except (OSError, subprocess.SubprocessError, ValueError):
         return None
+
+
+def available() -> int | None:
+    """The MiB that the machine, or the container, has left; None except on Linux."""
+    free = []
+    with contextlib.suppress(OSError, ValueError, IndexError):
+        free.append(_number_after("MemAvailable:", "/proc/meminfo") >> 10)
+    for folder, limit, used in _CONTROL_GROUPS:
+        with contextlib.suppress(OSError, ValueError, IndexError):  # without a limit, the file says "max"
+            total = int(Path(folder, limit).read_bytes())
+            free.append(total - _number_after(used, f"{folder}/memory.stat") >> 20)
+    return min(free, default=None)
+
+
+def _number_after(name: str, file: str) -> int:
+    words = Path(file).read_text(encoding="ascii").split()
+    return int(words[words.index(name) + 1])
 
 
 def _page_size() -> int:

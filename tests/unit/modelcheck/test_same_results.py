@@ -1,0 +1,218 @@
+"""Caches by cells, waves and workers change no result, and limits never look like success."""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+from collections.abc import Callable
+from dataclasses import replace
+from math import inf
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from tlaverify.check.session.find_model import find_model
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.meter import METER, SECOND
+from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.results import ASSERTIONS, EVALUATION, Progress, Status
+
+PLAIN = Resources(cells_from=inf, waves_from=inf)
+CACHED = Resources(cells_from=1, waves_from=0, workers_from=0)
+PARALLEL = replace(CACHED, jobs=2)
+forks = pytest.mark.skipif(sys.platform != "linux", reason="only Linux has workers")
+
+HEAD = r"""CONSTANTS P, None
+VARIABLES f, g, r, s, n
+vars == <<f, g, r, s, n>>
+Up(k) == (k + 1) % 3
+Busy == {p \in P : f[p] > 0}
+Perms == Permutations(P)
+Init == /\ f = [p \in P |-> 0] /\ g = [p \in P |-> [q \in P |-> 0]]
+        /\ r = [a |-> 0, b |-> <<0, 1>>] /\ s = {} /\ n = 0
+"""
+GUARDS = r"""TRUE
+f[p] # 1
+p # q
+g[p] # None /\ q \in DOMAIN g[p] /\ g[p][q] = 0
+n < 2 \/ f[q] = 0
+LET own == r.b IN own = <<>> \/ own[1] # n
+Busy # P
+Assert(f[p] + f[q] + r.a + n < 7, "full")
+ENABLED <<f' = [f EXCEPT ![p] = n]>>_f""".splitlines()
+EFFECTS = {
+    "f": r"""f' = [f EXCEPT ![p] = Up(@)]
+f' = [f EXCEPT ![p] = Up(@), ![q] = Up(@)]
+f' = [f EXCEPT ![p] = f[q], ![q] = f[p], ![None] = 1 \div 0]
+f' = IF n = 1 THEN f ELSE (p :> r.a) @@ f
+f' \in [P -> {0, n}]""",
+    "g": r"""g' = IF g[p] = None THEN g ELSE [g EXCEPT ![p][q] = 1 - @]
+g' = [g EXCEPT ![p] = IF @ = None THEN [x \in P |-> 0] ELSE None]
+g' = [g EXCEPT ![q] = [x \in Busy' |-> f'[x] % 2]]
+g' = IF None \in DOMAIN g THEN [x \in P |-> g[x]] ELSE (None :> g[p]) @@ g""",
+    "r": r"""r' = [r EXCEPT !.a = Up(@), !.b[2] = r.a]
+r' = [r EXCEPT !.b = IF Len(@) < 2 THEN Append(@, f'[q]) ELSE Tail(@)]
+r' = [r EXCEPT !.b = [@ EXCEPT ![n] = Up(@)]]
+r' = [b |-> r.b, a |-> f[p]]""",
+    "s": r"""s' = s \cup {[from |-> p, ok |-> n = 0]}
+s' = {m \in s : f[m.from] = 0}""",
+    "n": r"""n' = Up(n)
+(n' = r'.a \/ n' = Cardinality(Busy'))
+n' = IF f[p] = 2 THEN r.b[2] ELSE 0
+n' = IF g' = g THEN 1 ELSE 2""",
+}
+SETTINGS = [
+    ("INVARIANT", r"f \in [P -> 0..2] /\ \A p, q \in P : p # q => f[p] + f[q] + n + r.a < 8"),
+    ("INVARIANT", r"g \in [P -> [P -> 0..1]]"),
+    ("INVARIANT", r"\A p \in P : f[p] + n < 4 \/ r.b[2] < 2"),
+    ("CONSTRAINT", r"\A p \in P : f[p] + r.a < 4"),
+    ("ACTION_CONSTRAINT", r"r' = r \/ n' >= n"),
+    ("PROPERTY", r"[][Next]_vars"),
+    ("PROPERTY", r"[][n < 2 \/ \E p \in P : f' = [f EXCEPT ![p] = Up(@)]]_f"),
+    ("PROPERTY", r"\A p, q \in P : p # q => (f[p] = 2 ~> f[p] = 0 \/ n = 2) \/ []<><<A0(p, q)>>_vars"),
+    ("SYMMETRY", "Perms"),
+    ("VIEW", "<<f, g, r.b, s>>"),
+]
+
+
+def read(folder: Path, body: str, configuration: str) -> TlcModel:
+    (folder / "M.tla").write_text(
+        f"---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n{body}\n===="
+    )
+    (folder / "M.cfg").write_text(configuration)
+    model = find_model(Workspace(), folder / "M.tla", ())
+    assert model is not None
+    return model
+
+
+def random_model(folder: Path, seed: int) -> TlcModel:
+    """Its functions change their domains, and some of its actions and invariants fail."""
+    chance, lines = Random(seed), [HEAD]
+    for number in range(4):
+        changed = chance.sample(list(EFFECTS), 2)
+        effects = [chance.choice(EFFECTS[v].splitlines()) if v in changed else f"{v}' = {v}" for v in EFFECTS]
+        lines.append(f"A{number}(p, q) == (" + r") /\ (".join([chance.choice(GUARDS), *effects]) + ")")
+    lines += [
+        r"Tick(p) == f' = [f EXCEPT ![p] = Up(@)] /\ UNCHANGED <<g, r, s, n>>",
+        r"Next == \E p, q \in P : Tick(p) \/ A0(p, q) \/ A1(p, q) \/ A2(p, q) \/ A3(p, q)",
+        r"Spec == Init /\ [][Next]_vars /\ \A p \in P : WF_vars(Tick(p)) /\ SF_vars(A1(p, p))",
+    ]
+    configuration = "SPECIFICATION Spec CONSTANTS P = {p1, p2} None = None"
+    for number, (keyword, formula) in enumerate(chance.sample(SETTINGS, 4)):
+        lines.append(f"C{number} == {formula}")
+        configuration += f" {keyword} C{number}"
+    return read(folder, "\n".join(lines), configuration)
+
+
+def explored(
+    model: TlcModel, resources: Resources, limit: int, progress: Callable[[Progress], None] = lambda _: None
+) -> ModelChecker:
+    system = model.system()
+    checker = ModelChecker(model.finite(system), model.checks(system), progress=progress, resources=resources)
+    checker.explore(limit, parallel=True)
+    return checker
+
+
+def results(model: TlcModel, checker: ModelChecker) -> list[object]:
+    """All states in their order, the counts, and each finding with its trace."""
+    found: list[object] = [checker.coverage, checker.coverage.actions, checker.some_states(10**6)]
+    for check in (*model.checks(model.system()), ASSERTIONS, EVALUATION):
+        finding = checker.finding(check)
+        found.append(replace(finding, violation=None))
+        if (violation := finding.violation) is not None:
+            found += violation.trace.states, violation.trace.loop, violation.cause, violation.place
+    return found
+
+
+@pytest.mark.parametrize(
+    "seed", [*range(10), *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(10, 100))]
+)
+def test_all_methods_give_the_same_results(tmp_path: Path, seed: int) -> None:
+    model = random_model(tmp_path, seed)
+    plain, cached, parallel = (results(model, explored(model, r, 400)) for r in (PLAIN, CACHED, PARALLEL))
+    assert cached == plain
+    assert parallel == plain
+
+
+@pytest.fixture(scope="module")
+def counters(tmp_path_factory: pytest.TempPathFactory) -> TlcModel:
+    """It has 1,000 states, new values until the end, and a deadlock in the last state."""
+    body = r"""VARIABLES c, sums
+Init == c = <<0, 0, 0>> /\ sums = {0}
+Next == \E i \in 1..3 : c[i] < 9 /\ c' = [c EXCEPT ![i] = @ + 1] /\ sums' = {c'[1] + c'[2], c'[3]}
+Inv == \A x \in sums : x < 19"""
+    return read(tmp_path_factory.mktemp("counters"), body, "INIT Init NEXT Next INVARIANT Inv")
+
+
+def children() -> set[int]:
+    found = set()
+    for file in Path("/proc").glob("[0-9]*/stat"):
+        try:
+            parent = int(file.read_text().rpartition(")")[2].split()[1])
+        except (OSError, IndexError):
+            continue
+        if parent == os.getpid():
+            found.add(int(file.parent.name))
+    return found
+
+
+@forks
+def test_a_worker_that_dies_loses_no_states(counters: TlcModel) -> None:
+    others, killed = children(), []
+
+    def kill(progress: Progress) -> None:
+        if progress.states > 300 and not killed:
+            killed.append(min(children() - others))
+            os.kill(killed[0], signal.SIGKILL)
+
+    checker = explored(counters, replace(PARALLEL, jobs=3), 5_000, kill)
+    assert killed and children() <= others
+    assert (checker.coverage.states, checker.coverage.complete) == (1_000, True)
+    assert results(counters, checker) == results(counters, explored(counters, PLAIN, 5_000))
+
+
+@forks
+def test_a_small_model_starts_no_process(counters: TlcModel) -> None:
+    others, seen = children(), []
+    explored(counters, Resources(jobs=4), 5_000, lambda now: seen.append((now, children() - others)))
+    assert seen[-1][0] == Progress(states=1_000, depth=28, queue=0)
+    assert not any(workers for _, workers in seen)
+
+
+def test_an_exploration_goes_on_after_an_interrupted_wave(counters: TlcModel) -> None:
+    calls = iter(range(10**6))
+
+    def interrupt(_: Progress) -> None:
+        if next(calls) in (100, 150):
+            raise KeyboardInterrupt
+
+    checker = explored(counters, PARALLEL, 1, interrupt)
+    for _ in range(2):
+        with pytest.raises(KeyboardInterrupt):
+            checker.explore(5_000, parallel=True)
+        assert not checker.coverage.complete
+    checker.explore(5_000, parallel=True)
+    assert results(counters, checker) == results(counters, explored(counters, PLAIN, 5_000))
+
+
+def test_the_memory_limit_leaves_the_checks_open(tmp_path: Path) -> None:
+    body = r"""VARIABLES n, big
+Spec == n = 0 /\ big = {} /\ [][n' = n + 1 /\ big' = n..(n + 20000)]_<<n, big>>
+Inv == n >= 0
+Live == []<>(n >= 0)"""
+    model = read(tmp_path, body, "SPECIFICATION Spec INVARIANT Inv PROPERTY Live")
+    checker = explored(model, Resources(memory=8), 1_000)
+    findings = [checker.finding(check) for check in model.checks(model.system())]
+    assert findings[0].status is Status.TRUE_SO_FAR and 0 < checker.coverage.states < 1_000
+    assert all(not f.passed and "memory limit of 8 MiB" in f.coverage.stopped for f in findings)
+
+
+def test_a_slow_invariant_is_charged_by_its_work(tmp_path: Path) -> None:
+    body = "VARIABLE n\nInit == n = 0\nNext == n' = n\nInv == \\A i, j \\in 1..500 : i + j > n"
+    model, before = read(tmp_path, body, "INIT Init NEXT Next INVARIANT Inv"), METER.spent
+    explored(model, Resources(), 10)
+    assert METER.spent - before > SECOND // 100

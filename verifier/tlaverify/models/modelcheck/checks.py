@@ -1,0 +1,223 @@
+"""The checks of an exploration: what each asks of states and steps, and the findings of those that fail."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.kernel.term import Term, builtin
+from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.liveness import StepTest, StepTests
+from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.results import (
+    ASSERTIONS,
+    DEADLOCK,
+    EVALUATION,
+    Check,
+    CheckKind,
+    Coverage,
+    Finding,
+    Status,
+    Violation,
+)
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.split import split_property, state_predicates
+from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form
+from tlaverify.models.modelcheck.violations import violation_of
+from tlaverify.models.states.problems import Fault, NotExplored
+from tlaverify.models.systems.unfold import all_conjuncts
+
+
+@dataclass(frozen=True, slots=True)
+class PartialCheck:
+    """A part of a check that single states or steps decide."""
+
+    check: Check
+    atom: StepAtom
+    holds: StepTest
+    holds_in_all: Callable[[Sequence[int]], bool]
+
+
+class Checks:
+    """Keeps the open checks, and settles one when a path of the graph violates it.
+
+    coverage  gives the extent of the exploration at this moment.
+
+    For ``undecided`` and ``violated`` see ``ModelChecker``.
+    """
+
+    def __init__(
+        self,
+        model: FiniteModel,
+        space: StateSpace,
+        graph: StateGraph,
+        *,
+        coverage: Callable[[], Coverage],
+        undecided: Sequence[str],
+        violated: Callable[[Check, Finding], None],
+    ) -> None:
+        self._model, self._space, self._graph = model, space, graph
+        self._coverage, self._undecided, self._violated = coverage, undecided, violated
+        self._reported = False
+        self.tests: Final = StepTests(space)
+        self.open: dict[Check, None] = {}
+        """The checks that still need states."""
+        self.findings: dict[Check, Finding] = {}
+        self.initial_tests: list[PartialCheck] = []
+        self.state_tests: list[PartialCheck] = []
+        self.step_tests: list[PartialCheck] = []
+        self.liveness: dict[Check, Ltl] = {}
+        """For each property, the formula of the behaviours that violate its liveness part."""
+        self.predicates: dict[Check, list[StepTest]] = {}
+        """For each property, the state predicates in its liveness part."""
+        self.failures = 0
+        self.incomplete = ""
+        """Why successors are missing although the exploration goes on."""
+
+    def add(self, check: Check) -> None:
+        self.open[check] = None
+        try:
+            self._add(check)
+        except NotExplored as error:
+            self.give_up(check, error)
+
+    def _add(self, check: Check) -> None:
+        instance, formula = self._model.instance, check.formula
+        if formula is None or check.kind is CheckKind.POSTCONDITION:
+            return
+        if check.kind is CheckKind.INVARIANT:
+            self._add_always(check, StepAtom(formula, ()))
+        elif check.kind is CheckKind.POSSIBLE:
+            self._add_always(check, StepAtom(formula, (), positive=False))
+        else:
+            parts = split_property(instance, formula)
+            self.initial_tests += (self._new_test(check, atom) for atom in parts.initial)
+            for atom in parts.always:
+                self._add_always(check, atom)
+            if parts.rest:
+                fairness = [normal_form(instance, f) for f in instance.system.fairness]
+                self.liveness[check] = both([negated(both(parts.rest)), *fairness])
+                self.predicates[check] = [self.tests(a) for a in state_predicates(instance, parts.rest)]
+
+    def _add_always(self, check: Check, atom: StepAtom) -> None:
+        instance = self._model.instance
+        if instance.reads(atom.term).after:
+            self.step_tests.append(self._new_test(check, atom))
+            return
+        # Most conjuncts of an invariant read few variables, so their results are found in the cache.
+        for term in all_conjuncts(atom.term, instance.own_definitions) if atom.positive else (atom.term,):
+            self.state_tests.append(self._new_test(check, replace(atom, term=term)))
+
+    def _new_test(self, check: Check, atom: StepAtom) -> PartialCheck:
+        if atom.positive:
+            formula = self._space.invariant(atom.term, atom.bindings)
+            return PartialCheck(check, atom, formula.value, formula.holds_in_all)
+        holds = self.tests(atom)
+        return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)))
+
+    @property
+    def wanted(self) -> bool:
+        """Whether more states can change the outcome.  Without a violation, any of them may have a fault."""
+        return bool(self.open) or not self._reported
+
+    def unwalkable(self) -> set[Check]:
+        """The open checks that no walk can violate."""
+        tested = {test.check for test in (*self.state_tests, *self.step_tests)}
+        return {c for c in self.open if c.formula is not None and c not in tested}
+
+    def test(self, tests: Iterable[PartialCheck], parent: int | None, key: int, after: int) -> None:
+        """Evaluate tests on a step; the behaviour goes through ``parent`` and ends with ``after``."""
+        for test in tests:
+            try:
+                if test.holds(key, after) or test.check not in self.open:
+                    continue
+            except NotExplored as error:
+                if test.check in self.open:
+                    self.give_up(test.check, error)
+                    self.fault([*self._graph.path(parent), after], error, test.check.formula)
+                continue
+            if test.check.kind is CheckKind.POSSIBLE:
+                self._close(test.check, Finding(Status.WITNESSED, self._coverage()))
+                continue
+            assert test.check.formula is not None
+            keys = [*self._graph.path(parent), after]
+            self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
+
+    def _close(self, check: Check, finding: Finding) -> None:
+        self.findings.setdefault(check, finding)
+        self.open.pop(check, None)
+        self.liveness.pop(check, None)
+        self.initial_tests = [t for t in self.initial_tests if t.check != check]
+        self.state_tests = [t for t in self.state_tests if t.check != check]
+        self.step_tests = [t for t in self.step_tests if t.check != check]
+
+    def give_up(self, check: Check, error: NotExplored) -> None:
+        self._close(check, not_checked(self._coverage(), error))
+
+    def violation(
+        self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
+    ) -> Violation:
+        violation = violation_of(
+            self._model, self._space, keys, goal, self._undecided, false=false, loop=loop
+        )
+        return replace(violation, shortest=False) if self._graph.walk else violation
+
+    def violate(self, check: Check, violation: Violation) -> None:
+        status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
+        reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
+        self._report(
+            check, Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
+        )
+
+    def _report(self, check: Check, finding: Finding) -> None:
+        self._reported = True
+        self._close(check, finding)
+        self._violated(check, finding)
+
+    def deadlock(self, key: int) -> None:
+        if DEADLOCK in self.open:
+            violation = self.violation(
+                self._graph.path(key), builtin("ENABLED", self._model.instance.system.next)
+            )
+            self.violate(DEADLOCK, replace(violation, trace=replace(violation.trace, fault="a deadlock")))
+
+    def failed(self, key: int, error: NotExplored) -> None:
+        """An action cannot be evaluated in a state.  After a fault, the other actions are still explored."""
+        if error.fault is None:
+            raise error
+        self.failures += 1
+        what = "an assertion fails" if error.fault is Fault.ASSERTION else "an expression has no value"
+        self.incomplete = self.incomplete or f"steps are missing where {what}"
+        if _check_of(error) not in self.findings:
+            self.fault(self._graph.path(key), error, None)
+
+    def fault(self, keys: Sequence[int], error: NotExplored, formula: Term | None) -> None:
+        """Report an error of the specification in the last state: in ``formula``, or else in an action."""
+        check = _check_of(error)
+        if error.fault is not None and check not in self.findings:
+            violation = self.violation(keys, formula or builtin("TRUE"))
+            fault = "an assertion fails" if check is ASSERTIONS else "an expression has no value"
+            trace = replace(violation.trace, fault=fault)
+            self.violate(check, replace(violation, trace=trace, cause=error.reason, place=error.place))
+
+    def failed_initially(self, error: NotExplored) -> None:
+        """The initial states cannot be computed.  A fault there has no trace."""
+        if error.fault is not None and (check := _check_of(error)) not in self.findings:
+            self._report(check, Finding(Status.VIOLATED, self._coverage(), None, error.reason, error.place))
+
+
+def _check_of(error: NotExplored) -> Check:
+    return ASSERTIONS if error.fault is Fault.ASSERTION else EVALUATION
+
+
+def not_checked(coverage: Coverage, error: NotExplored) -> Finding:
+    return Finding(
+        status=Status.NOT_CHECKED,
+        coverage=coverage,
+        violation=None,
+        reason=error.reason,
+        place=error.place,
+        hints=error.hints,
+        failed=True,
+    )

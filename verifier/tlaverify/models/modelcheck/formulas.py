@@ -1,0 +1,182 @@
+"""Formulas and state functions that remember their values.
+
+A value is first looked up under the variables that the term mentions.  A formula that often misses there
+gets a second cache, by cells, and keeps it as long as most lookups hit.  Only the ordinary code reports
+errors: if the tracked code fails, the second cache is dropped.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import TYPE_CHECKING, Any, Final
+
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
+from tlaverify.models.modelcheck.ground import Bindings, GroundCode, compile_ground, ground_conjuncts
+from tlaverify.models.modelcheck.trees import Node, Tree
+from tlaverify.models.states.instance import FAILURES
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tracking import Change, TrackedState, TrackedSuccessor
+
+if TYPE_CHECKING:
+    from tlaverify.models.modelcheck.space import StateSpace
+
+_MAX_CACHED: Final = 4096
+"""The number of values that are kept by variables.  Breadth-first search often needs recent ones."""
+_MISSES_PER_REVIEW: Final = 4_000
+_LOOKUPS_PER_MISS: Final = 2
+"""Tracked code is about this much slower than ordinary code."""
+_LOOKUPS_PER_TRANSITION: Final = 4
+
+
+class CachedTerm:
+    """A term on the steps between keys.  All methods raise NotExplored.
+
+    formula    whether its value is wanted as a bool.
+    invariant  whether it is almost always true.  It is then split into conjuncts.
+    """
+
+    def __init__(
+        self, space: StateSpace, term: Term, bindings: Bindings, formula: bool, invariant: bool
+    ) -> None:
+        instance, reads = space.instance, space.instance.reads(term)
+        self._space, self._term, self._bindings = space, term, bindings
+        compiled = instance.steady_predicate if formula else instance.function
+        self._function, self._arguments = compiled(term, [s for s, _ in bindings]), [v for _, v in bindings]
+        self._now, self._after = space.projection(reads.now), space.projection(reads.after)
+        self._is_step, self._split = bool(reads.after), invariant and not reads.after
+        self._on_stuttering = is_builtin(term, "[]_") if is_builtin_of(term, ("[]_", "<<>>_")) else None
+        self._by_variables: dict[object, Any] = {}
+        self._by_cells: list[tuple[Tree, GroundCode]] = []
+        self._trackable = formula and instance.is_trackable(term)
+        self._plain_calls = self._lookups = self._misses = 0
+        self._cached = self._of_step if reads.after else self._of_state
+        self.value: Callable[[int, int], Any] = self._afresh if instance.reads_level(term) else self._cached
+        """The value on a step.  A state function ignores the second key."""
+
+    def holds_in_all(self, keys: Iterable[int]) -> bool:
+        """Whether a state predicate is true for all keys.  It must not read the level."""
+        known = self._by_variables
+        new = [key for key in dict.fromkeys(map(self._now.mask.__and__, keys)) if not known.get(key)]
+        if not self._by_cells or not self._from_cells(new):
+            return all(map(self._of_state, new, new))
+        charge(Operation.TRANSITION, len(new) * len(self._by_cells) // _LOOKUPS_PER_TRANSITION)
+        if len(known) >= _MAX_CACHED:
+            known.clear()
+        known.update(dict.fromkeys(new, True))
+        return True
+
+    def select(self, wanted: bool, key: int, following: Sequence[int]) -> Sequence[int]:
+        """The successors of a key for whose steps an action has the wanted truth value."""
+        if not self._by_cells:
+            return [after for after in following if self.value(key, after) == wanted]
+        self._lookups += len(following)
+        roots, changed, selected = self._by_cells[0][0].roots, self._after, []
+        for after in following:  # the hits of ``_of_step``, without the cost of a call
+            found = roots.get((key ^ after) & changed.mask)
+            while type(found) is Node:
+                found = found.table.get(key & found.field.mask)
+            if found is None:
+                self._lookups -= 1
+                found = self._of_step(key, after)
+            if found == wanted:
+                selected.append(after)
+        return selected
+
+    def _afresh(self, key: int, after: int) -> Any:
+        self._by_variables.clear()  # the states do not determine the level
+        return self._cached(key, after)
+
+    def _of_state(self, key: int, _: int) -> Any:
+        key &= self._now.mask
+        found = self._by_variables.get(key)
+        if found is None:
+            found = self._from_cells((key,)) if self._by_cells else None
+            if found is None or (self._split and not found):
+                found = self._evaluate(key)
+            self._keep(key, found)
+        return found
+
+    def _of_step(self, key: int, after: int) -> Any:
+        change = (key ^ after) & self._after.mask
+        if not change and self._on_stuttering is not None:
+            return self._on_stuttering
+        for tree, code in self._by_cells:  # an action has one tree at most
+            self._lookups += 1
+            found = tree.roots.get(change)
+            while type(found) is Node:
+                found = found.table.get(key & found.field.mask)
+            if found is not None or (found := self._track(tree, code, key, change)) is not None:
+                return found
+        both = key & self._now.mask, after & self._after.mask
+        found = self._by_variables.get(both)
+        if found is None:
+            self._keep(both, found := self._evaluate(*both))
+        return found
+
+    def _keep(self, index: object, value: Any) -> None:
+        if len(self._by_variables) >= _MAX_CACHED:
+            self._by_variables.clear()
+        self._by_variables[index] = value
+
+    def _evaluate(self, *keys: int) -> Any:
+        space = self._space
+        found = space.instance.call(self._function, *map(space.state, keys), *self._arguments)
+        self._plain_calls += 1
+        if self._trackable and self._plain_calls >= space.cells_from:
+            self._trackable = False
+            self._start_tracking()
+        return found
+
+    def _start_tracking(self) -> None:
+        instance, whole = self._space.instance, (self._term, self._bindings)
+        try:
+            parts = ground_conjuncts(instance, *whole) if self._split else [whole]
+            codes = compile_ground(instance, parts, action=False)
+        except (NotExplored, SyntaxError, RecursionError):  # Python limits the nesting of expressions
+            return
+        self._by_cells = [(self._space.forest.tree(), code) for code in codes]
+
+    def _stop_tracking(self) -> None:
+        dropped, self._by_cells = self._by_cells, []
+        for tree, _ in dropped:
+            self._space.forest.clear(tree)
+
+    def _from_cells(self, keys: Sequence[int]) -> bool | None:
+        """Whether all conjuncts hold for all keys; None if the ordinary code must decide."""
+        for tree, code in self._by_cells:
+            self._lookups += len(keys)
+            root = tree.roots.get(0)
+            if len(keys) > 1 and type(root) is Node:  # often the first node decides, and few codes occur
+                codes = {*map(root.field.mask.__and__, keys)}
+                if all(root.table.get(code) is True for code in codes):
+                    continue
+            for key in keys:
+                found = root
+                while type(found) is Node:
+                    found = found.table.get(key & found.field.mask)
+                if found is None:
+                    found, root = self._track(tree, code, key, 0), tree.roots.get(0)
+                if not found:
+                    return found
+        return True
+
+    def _track(self, tree: Tree, code: GroundCode, key: int, change: int) -> bool | None:
+        space = self._space
+        self._misses += 1
+        if not self._misses % _MISSES_PER_REVIEW and self._lookups < _LOOKUPS_PER_MISS * self._misses:
+            self._stop_tracking()
+            return None
+        space.instance.count_calls(code.function)
+        state = TrackedState(space.tracker, key)
+        try:
+            if self._is_step:
+                after = TrackedSuccessor(state, (Change(change),) * len(space.layout.variables))
+                found = bool(code.function(state, after, *code.arguments))
+            else:
+                found = bool(code.function(state, *code.arguments))
+        except (*FAILURES, NotExplored):
+            self._stop_tracking()
+            return None
+        space.forest.store(tree, change, key, state.reads, found)
+        return found

@@ -1,0 +1,75 @@
+"""What a breadth-first search has found so far."""
+
+from __future__ import annotations
+
+import sys
+from collections import Counter, deque
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+
+from tlaverify.models.modelcheck.results import ActionCoverage
+from tlaverify.models.systems.system import Action
+
+
+@dataclass(slots=True)
+class StateGraph:
+    """The known states, by their keys.
+
+    fingerprint  maps the keys of states that count as the same to one number; None if all keys differ.
+    parents      for the fingerprint of each state, the key of its predecessor on a shortest path.
+    queue        the states that are not expanded yet.
+    edges        the other successors of each expanded state, as long as liveness is checked.
+    rejected     the constraints that have rejected a state or a step.
+    taken        for the index of each action, the number of its steps.
+    found        the same for the steps that have led to a new state.
+    newest       the state that was found last.
+    walk         the keys of the current random walk; empty during the breadth-first search.
+    """
+
+    fingerprint: Callable[[int], int] | None = None
+    parents: dict[int, int | None] = field(default_factory=dict)
+    queue: deque[int] = field(default_factory=deque)
+    roots: list[int] = field(default_factory=list)
+    edges: dict[int, Sequence[int]] = field(default_factory=dict)
+    rejected: dict[str, None] = field(default_factory=dict)
+    taken: Counter[int] = field(default_factory=Counter)
+    found: Counter[int] = field(default_factory=Counter)
+    newest: int | None = None
+    walk: list[int] = field(default_factory=list)
+    _measured: dict[int | None, int] = field(default_factory=dict)
+
+    def _parent(self, key: int) -> int | None:
+        return self.parents[key if self.fingerprint is None else self.fingerprint(key)]
+
+    def path(self, key: int | None) -> list[int]:
+        """The keys of a behaviour that ends with ``key``, which is explored or ends the current walk."""
+        path = self.walk[:0:-1]
+        key = self.walk[0] if self.walk else key
+        while key is not None:
+            path.append(key)
+            key = self._parent(key)
+        return path[::-1]
+
+    def level(self, key: int) -> int:
+        """``TLCGet("level")`` in an explored state."""
+        return len(self.path(key))
+
+    def depth(self) -> int:
+        """The number of states on the path to the newest one.  Earlier results shorten a very long way."""
+        key, steps = self.newest, 0
+        while key is not None and key not in self._measured:
+            key, steps = self._parent(key), steps + 1
+        return self._measured.setdefault(self.newest, self._measured.get(key, 0) + steps)
+
+    def next_growth(self) -> int:
+        """The bytes that are allocated at once when the tables double."""
+        return 2 * (sys.getsizeof(self.parents) + sys.getsizeof(self.edges))
+
+    def by_action(self, actions: Sequence[Action]) -> tuple[ActionCoverage, ...]:
+        """The counts of the system's actions.  Several calls of one definition share a row."""
+        rows: dict[object, ActionCoverage] = {}
+        for number, action in enumerate(actions):
+            row = rows.get((action.name, action.place), ActionCoverage(action.name, action.place, 0, 0))
+            taken, found = row.taken + self.taken[number], row.new_states + self.found[number]
+            rows[action.name, action.place] = ActionCoverage(action.name, action.place, taken, found)
+        return tuple(rows.values())

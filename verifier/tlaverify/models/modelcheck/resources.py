@@ -1,0 +1,70 @@
+"""The processes and the memory that an exploration may use."""
+
+from __future__ import annotations
+
+import os
+import time
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.kernel.memory import available, resident
+
+CELLS_FROM: Final = 500
+NO_MEMORY: Final = "the machine has no more memory"
+_RESERVE_MIB: Final = 128
+"""The memory that stays free on the machine, for the growth between two measurements."""
+_INTERVAL_SECONDS: Final = 0.05
+"""A measurement reads several files, so it is not repeated at once."""
+
+
+@dataclass(frozen=True, slots=True)
+class Resources:
+    """How to explore.  Only ``memory`` can change a result.
+
+    jobs    the number of processes, including the calling one.
+    memory  the MiB by which each of them may grow; 0 for as much as the machine has.
+
+    The others say when a faster method is worth its start.  Tests and comparisons lower them.
+
+    cells_from    the number of evaluations after which an action or formula may be cached by cells.
+    waves_from    the number of states from which many are expanded at once.
+    workers_from  the number of states from which further processes help.
+    """
+
+    jobs: int = 1
+    memory: int = 2048
+    cells_from: float = CELLS_FROM
+    waves_from: float = 2_000
+    workers_from: float = 10_000
+
+
+ONE_PROCESS: Final = Resources()
+
+
+class MemoryLimit(Exception):
+    """More work would take too much memory.  The message says which limit was reached."""
+
+
+class MemoryWatch:
+    """Compares the growth of this process with a limit in MiB, and with what the machine has left."""
+
+    def __init__(self, limit: int) -> None:
+        self._limit, self._start = limit, resident(os.getpid()) or 0
+        self._reserve, self._due = _RESERVE_MIB, 0.0
+        self.planned = 0
+        """The bytes that the process may soon allocate at once."""
+
+    def yield_first(self) -> None:
+        """Let this process stop before the others when the machine runs short, which frees its memory."""
+        self._reserve *= 3
+
+    def check(self) -> None:
+        """Raise MemoryLimit unless there is room for more."""
+        if time.monotonic() < self._due:
+            return
+        planned = self.planned >> 20
+        if (resident(os.getpid()) or 0) - self._start + planned >= self._limit > 0:
+            raise MemoryLimit(f"the memory limit of {self._limit} MiB was reached (--memory)")
+        if (free := available()) is not None and free - planned < self._reserve:
+            raise MemoryLimit(NO_MEMORY)
+        self._due = time.monotonic() + _INTERVAL_SECONDS

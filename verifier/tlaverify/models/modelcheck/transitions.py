@@ -1,0 +1,291 @@
+"""The steps of a state, from the results that each action remembers.
+
+At first an action keeps its results under the variables that it mentions.  If it often misses, it is split
+into ground actions, which keep theirs under the cells that they read.  It goes back for good if that saves
+too little, or if the tracked code fails; so only the ordinary code reports errors.  The steps and their order
+are the same either way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Final, TypeAlias
+
+from tlaverify.kernel.rewrite import children, expand_call, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
+from tlaverify.models.modelcheck.trees import GUARD_BITS, Node, Tree
+from tlaverify.models.states.cells import Memo, Projection
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import FAILURES
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tracking import TrackedState
+from tlaverify.models.systems.unfold import components
+
+if TYPE_CHECKING:
+    from tlaverify.models.modelcheck.space import StateSpace
+
+Steps: TypeAlias = tuple[tuple[int, int], ...]
+"""For each step, the index of its action and the bits of the key that it changes."""
+OnFailure: TypeAlias = Callable[[int, NotExplored], None]
+
+_STATES_PER_REVIEW: Final = 1_000
+_MIN_MISS_RATE: Final = 0.01
+"""An action that misses less often by variables has nothing to gain."""
+_TRIAL_MISSES: Final = 4_000
+"""The hit rate by cells is judged only after this many misses."""
+_MAX_MISS_RATE: Final = 0.5
+_MAX_CACHED: Final = 4096
+
+
+@dataclass(slots=True, eq=False)
+class _Action:
+    """One of the system's actions.
+
+    active     the indices of the variables that it uses.
+    depends    the cells that determine its steps.
+    trackable  whether the cache by cells is still to be tried.
+    states, misses  counted since it has its present ``cases``.
+    """
+
+    number: int
+    successors: Callable[[State], list[State]]
+    active: list[int]
+    depends: Projection
+    by_level: bool
+    trackable: bool
+    cases: list[_Case] = field(default_factory=list)
+    states: int = 0
+    misses: int = 0
+
+
+@dataclass(slots=True, eq=False)
+class _Case:
+    """A ground action with its tracked code, or a whole action without."""
+
+    action: _Action
+    tree: Tree
+    code: GroundCode | None
+
+
+class _Guards:
+    """Finds the cases that may be enabled.  Many begin with the same cell, such as ``pc[p]``.
+
+    tables  for each such cell and its code, a bit for each case that is known to be disabled.
+    others  for a union of such bits, the remaining cases.
+    """
+
+    def __init__(self, cases: list[_Case]) -> None:
+        self._groups: dict[Projection, list[tuple[int, _Case]]] = {}
+        for index, case in enumerate(cases):
+            root = case.tree.roots.get(0)
+            if type(root) is Node and root.field.mask.bit_count() <= GUARD_BITS:
+                self._groups.setdefault(root.field, []).append((1 << index, case))
+        self.tables: Final[list[tuple[Projection, dict[int, int]]]] = [
+            (guard, {}) for guard, group in self._groups.items() if len(group) > 1
+        ]
+        self.others: Final = Memo[int, list[_Case]](
+            lambda disabled: [case for i, case in enumerate(cases) if not disabled >> i & 1], _MAX_CACHED
+        )
+
+    def learn(self, key: int) -> None:
+        """Fill the tables for a key whose steps were just computed."""
+        for guard, table in self.tables:
+            if (code := key & guard.mask) not in table:
+                roots = ((bit, case.tree.roots.get(0)) for bit, case in self._groups[guard])
+                table[code] = sum(
+                    bit
+                    for bit, root in roots
+                    if type(root) is Node and root.field is guard and root.table.get(code) == ()
+                )
+
+
+class _TrackingFailed(Exception):
+    """The cases of an action were replaced in the middle of a state."""
+
+
+class Transitions:
+    """The next-state relation on keys.  The constructor raises NotExplored if it cannot be compiled."""
+
+    def __init__(self, space: StateSpace, level_of: Callable[[int], int] | None) -> None:
+        self._space, self._level_of = space, level_of
+        self._actions = [self._compile(number) for number, _ in enumerate(space.instance.system.actions)]
+        self._guards = self._new_guards()
+        self._regroup = False
+        self._period = self._until_review = int(min(space.cells_from, _STATES_PER_REVIEW))
+        self._shared = Memo[Steps, Steps](lambda steps: steps, _MAX_CACHED)
+
+    def _compile(self, number: int) -> _Action:
+        instance = self._space.instance
+        formula, variables = instance.system.actions[number].closed, instance.system.variables
+        used = set(_active(formula, instance.definitions, set()))
+        by_level = instance.reads_level(formula)
+        action = _Action(
+            number,
+            instance.action(number),
+            active=[i for i, variable in enumerate(variables) if variable in used],
+            depends=self._space.projection(variables if by_level else used),  # a level is of the whole state
+            by_level=by_level,
+            trackable=instance.is_trackable(formula),
+        )
+        action.cases = [_Case(action, self._space.forest.tree(), None)]
+        return action
+
+    def steps(self, key: int, failed: OnFailure | None = None) -> list[tuple[int, int]]:
+        """The ``Steps`` of a state in the order of the actions; some may occur twice.
+
+        failed  called with the key and the error if an action cannot be evaluated; by default, the error
+                is raised.
+        """
+        self._until_review -= 1
+        if self._until_review < 0:
+            self._review()
+        guards, disabled, known = self._guards, 0, True
+        for guard, table in guards.tables:
+            try:
+                disabled |= table[key & guard.mask]
+            except KeyError:
+                known = False
+        steps: list[tuple[int, int]] = []
+        for case in guards.others[disabled]:
+            found = case.tree.roots.get(0)
+            while type(found) is Node:
+                found = found.table.get(key & found.field.mask)
+            if found:
+                steps += found
+            elif found is None:
+                try:
+                    steps += self._miss(case, key)
+                except _TrackingFailed:
+                    return self.steps(key, failed)
+                except NotExplored as error:
+                    if failed is None:
+                        raise
+                    failed(key, error)
+        if not known:
+            guards.learn(key)
+        return steps
+
+    def action_between(self, before: int, after: int) -> int:
+        """The index of the first action that has this step, according to the ordinary code."""
+        for action in self._actions:
+            try:
+                if before ^ after in self._changes(action, before):
+                    return action.number
+            except NotExplored:
+                continue
+        raise AssertionError("no action has this step")
+
+    def _miss(self, case: _Case, key: int) -> Steps:
+        space, action, code = self._space, case.action, case.code
+        action.misses += 1
+        if code is None:
+            changes, reads = self._changes(action, key), [action.depends.cells]
+        else:
+            space.instance.count_calls(code.function)
+            state = TrackedState(space.tracker, key)
+            try:
+                changes, reads = (
+                    state.changes(code.function(state, *code.arguments), action.active),
+                    state.reads,
+                )
+            except (*FAILURES, NotExplored):
+                self._replace_cases(action, [None])
+                raise _TrackingFailed from None
+        steps = self._shared[tuple([(action.number, change) for change in changes])] if changes else ()
+        space.forest.store(case.tree, 0, key, reads, steps)
+        return steps
+
+    def _changes(self, action: _Action, key: int) -> tuple[int, ...]:
+        before, parts = self._space.state(key), self._space.layout.variables
+        if action.by_level and self._level_of is not None:
+            with self._space.instance.at_level(self._level_of(key)):
+                states = action.successors(before)
+        else:
+            states = action.successors(before)
+        changes = []
+        for after in states:
+            change = 0
+            for i in action.active:
+                if after[i] is not before[i]:
+                    change ^= parts[i].codes[after[i]] ^ key & parts[i].field.mask
+            changes.append(change)
+        return tuple(changes)
+
+    def _review(self) -> None:
+        """Choose each action's cache by its hit rate."""
+        self._until_review = self._period
+        if self._regroup:  # the new cases have shown by now what they read first
+            self._guards, self._regroup = self._new_guards(), False
+        for action in self._actions:
+            action.states += self._period
+            if action.trackable:
+                if action.states >= self._space.cells_from and action.misses > _MIN_MISS_RATE * action.states:
+                    self._start_tracking(action)
+            elif action.misses > max(
+                _TRIAL_MISSES, _MAX_MISS_RATE * action.states * len(action.cases)
+            ) and any(case.code for case in action.cases):
+                self._replace_cases(action, [None])
+
+    def _start_tracking(self, action: _Action) -> None:
+        instance, action.trackable = self._space.instance, False
+        try:
+            parts = ground_actions(instance, instance.system.actions[action.number].closed)
+            codes = compile_ground(instance, parts, action=True)
+        except (NotExplored, SyntaxError, RecursionError):  # Python limits the nesting of expressions
+            return
+        self._replace_cases(action, codes)
+
+    def _replace_cases(self, action: _Action, codes: Iterable[GroundCode | None]) -> None:
+        forest = self._space.forest
+        for case in action.cases:
+            forest.clear(case.tree)
+        action.cases = [_Case(action, forest.tree(), code) for code in codes]
+        action.states = action.misses = 0
+        self._guards, self._regroup = self._new_guards(), True
+
+    def _new_guards(self) -> _Guards:
+        return _Guards([case for action in self._actions for case in action.cases])
+
+
+def _active(action: Term, definitions: Mapping[Symbol, Definition], seen: set[Symbol]) -> Iterator[Symbol]:
+    """The variables that the action mentions, other than in its UNCHANGED conjuncts.
+
+    Every step leaves the others as they are, and their values do not affect it.
+
+    seen  the definitions whose variables were all yielded.
+    """
+    steps: Iterable[Term] = ()
+    tests: Iterable[Term] = ()
+    definition = definitions.get(action.op) if isinstance(action, Apply) else None
+    if isinstance(action, Apply) and definition is not None and not definition.recursive:
+        steps = (expand_call(definition, action.args),)
+    elif is_builtin_of(action, ("/\\", "\\/")):
+        steps = action.args
+    elif is_builtin(action, "IF"):
+        tests, steps = action.args[:1], action.args[1:]
+    elif isinstance(action, Let) or (isinstance(action, Bind) and action.binder is Binder.EXISTS):
+        tests, steps = [c for c in children(action) if c is not action.body], (action.body,)
+    elif is_builtin(action, "UNCHANGED"):
+        parts = components(action.args[0], definitions)
+        tests = [p for p in parts if not (isinstance(p, Apply) and p.op.kind is Kind.VARIABLE)]
+    elif not (is_builtin(action, "=") and _is_copy(*action.args)):
+        tests = (action,)
+    for step in steps:
+        yield from _active(step, definitions, seen)
+    todo = list(tests)
+    while todo:
+        for op in (t.op for t in subterms(todo.pop()) if isinstance(t, Apply)):
+            if op.kind is Kind.VARIABLE:
+                yield op
+            elif op in definitions and op not in seen:
+                seen.add(op)
+                todo.append(definitions[op].body)
+
+
+def _is_copy(left: Term, right: Term) -> bool:
+    """Whether the sides are those of ``x' = x``."""
+    variable = isinstance(right, Apply) and right.op.kind is Kind.VARIABLE
+    return variable and is_builtin(left, "'") and left.args[0] == right

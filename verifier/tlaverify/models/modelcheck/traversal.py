@@ -1,0 +1,255 @@
+"""Grow the state graph breadth first, or take random steps, and show each state and step to the checks.
+
+As in TLC, a state that a constraint rejects is still checked, but is not explored.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from random import Random
+from typing import Final
+
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.models.modelcheck.checks import Checks
+from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.liveness import StepTest
+from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.reduction import fingerprints
+from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.results import DEADLOCK
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.waves import Expectations, Waves
+from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
+
+ITERATIONS_PER_STATE: Final = 2_000
+"""The iterations of generated code that an exploration may spend for each state of its limit."""
+STATES_PER_BATCH: Final = 2_000
+"""The number of states between two reports of progress."""
+_ELEMENTS_PER_BATCH: Final = 100_000
+"""A batch ends early if its new values have this many elements, so that the memory is measured in time."""
+_MIN_WAVE: Final = 64
+_MAX_WAVE: Final = 16_384
+_WAVE_SHARE: Final = 8
+"""A wave has at most this fraction of the known states, which bounds the work that a violation wastes."""
+
+
+class Traversal:
+    """The order in which states are visited.  Its methods raise NotExplored, OutOfSteps and MemoryLimit."""
+
+    def __init__(
+        self,
+        model: FiniteModel,
+        space: StateSpace,
+        graph: StateGraph,
+        checks: Checks,
+        *,
+        workers: Workers,
+        resources: Resources,
+    ) -> None:
+        self._model, self._space, self._graph, self._checks = model, space, graph, checks
+        self._workers, self._resources = workers, resources
+        self.walked = 0
+        self.by_level = self.steps_by_level = False
+        """Whether the tests of states, or of steps, read the level."""
+        self._more_initial: Iterator[int] | None = None
+        self._started = False
+        """Whether all initial states are known."""
+        self.reductions: tuple[str, ...] = ()
+        self.ignored: tuple[str, ...] = ()
+        """SYMMETRY and VIEW, if the model has them and a liveness property forbids their use."""
+        self._constraints: list[tuple[str, StepTest]] = []
+        self.action_constraints: list[tuple[str, StepTest]] = []
+        self._waves: Waves | None = None
+        self._one_by_one = 0
+        """The number of states to expand before the next wave."""
+        self._branching = 1.0
+        """The number of new states for each one that was expanded lately."""
+        self.is_wide = False
+        """Whether a wave was large enough for workers."""
+
+    def prepare(self) -> None:
+        """Call this once, after the checks are added.  Raises NotExplored."""
+        model, evaluator = self._model, self._space.evaluator
+        predicates = (*model.constraints.values(), *(test.atom.term for test in self._checks.state_tests))
+        self.by_level = any(map(model.instance.reads_level, predicates))
+        steps = (
+            model.instance.system.next,
+            *model.action_constraints.values(),
+            *(test.atom.term for test in self._checks.step_tests),
+        )
+        self.steps_by_level = any(map(model.instance.reads_level, steps))
+        self._constraints = [(name, evaluator(term)) for name, term in model.constraints.items()]
+        self.action_constraints = [(n, evaluator(term)) for n, term in model.action_constraints.items()]
+        used = {"SYMMETRY": model.symmetry, "VIEW": model.view}
+        names = tuple(name for name, term in used.items() if term is not None)
+        if self._checks.liveness:  # a cycle of fingerprints need not be a behaviour
+            self.ignored = names
+        elif names:
+            self._graph.fingerprint, self.reductions = (
+                fingerprints(self._space, model.symmetry, model.view),
+                names,
+            )
+
+    @property
+    def exhausted(self) -> bool:
+        return self._started and not self._graph.queue
+
+    def allow(self, iterations: int) -> None:
+        """From now on, let generated code take so many iterations, and those of one batch."""
+        self._model.instance.allow(iterations + ITERATIONS_PER_STATE * STATES_PER_BATCH, metered=True)
+
+    def jobs(self, parallel: bool) -> int:
+        """The number of processes that are worth starting now."""
+        return self._resources.jobs if parallel and self.is_wide else 1
+
+    def advance(self, limit: int, parallel: bool) -> None:
+        """Find more states: in a wave if the queue is long and nothing needs a closer look."""
+        known, queue, waves_from = self._graph.parents, self._graph.queue, self._resources.waves_from
+        count, queued = len(known), len(queue)
+        goal = min(limit, count + STATES_PER_BATCH, count + max(count, waves_from, 1))
+        if not self._started:
+            self._start(goal)
+            return
+        size = min(queued, _MAX_WAVE, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
+        closely = self._one_by_one > 0 or self._checks.failures or self.by_level or self.steps_by_level
+        if closely or count < waves_from or size < max(1, min(_MIN_WAVE, waves_from)):
+            self.end_waves()
+            self._expand(goal)
+        elif not self._wave(size, limit, parallel):
+            self.end_waves()
+            self._one_by_one = size
+        new = len(known) - count
+        self._branching = max(1.0, new / max(1, queued + new - len(queue)))
+
+    def _wave(self, size: int, limit: int, parallel: bool) -> bool:
+        if self._waves is None:
+            expected = Expectations(
+                invariants=[test.holds_in_all for test in self._checks.state_tests],
+                step_tests=[test.holds for test in self._checks.step_tests],
+                constraints=self._constraints,
+                action_constraints=self.action_constraints,
+                no_deadlock=DEADLOCK in self._checks.open,
+                keep_edges=bool(self._checks.liveness),
+            )
+            self._waves = Waves(self._space, self._graph, self._workers, expected)
+        self.is_wide |= len(self._graph.parents) >= self._resources.workers_from
+        try:
+            return self._waves.advance(size, limit, self.jobs(parallel))
+        except OutOfSteps:  # a violation may come before the state that takes so long
+            self.end_waves()
+            self.allow(0)
+            self._one_by_one = size
+            while self._checks.wanted and self._one_by_one > 0 and len(self._graph.parents) < limit:
+                self.advance(limit, parallel)
+            raise
+
+    def end_waves(self) -> None:
+        """Stop the workers.  The next wave starts new ones, which see the checks as they are then."""
+        self._workers.stop()
+        self._waves = None
+
+    def _start(self, limit: float) -> None:
+        more, self._more_initial = self._more_initial, None  # after an exception, it begins again
+        more = more or map(self._space.key, self._model.instance.all_initial())
+        layout = self._space.layout
+        room = layout.stored + _ELEMENTS_PER_BATCH
+        try:
+            for key in more:
+                self._checks.test(self._checks.initial_tests, None, key, key)
+                if self._visit(None, key, True):
+                    self._graph.roots.append(key)
+                if len(self._graph.parents) >= limit or not self._checks.wanted or layout.stored >= room:
+                    self._more_initial = more
+                    return
+        except NotExplored as error:
+            self._checks.failed_initially(error)
+            raise
+        self._started = True
+
+    def _expand(self, limit: float) -> None:
+        graph, layout, steps_of = self._graph, self._space.layout, self._space.transitions.steps
+        queue, parents, room = graph.queue, graph.parents, layout.stored + _ELEMENTS_PER_BATCH
+        while queue and len(parents) < limit and self._checks.wanted and layout.stored < room:
+            key, failures = queue[0], self._checks.failures
+            steps = steps_of(key, self._checks.failed)
+            charge(Operation.TRANSITION, 2 * len(steps) + len(self._checks.state_tests) + 4)
+            if not steps and failures == self._checks.failures:
+                self._checks.deadlock(key)
+            allowed: dict[int, bool] = {}
+            for action, change in steps:
+                graph.taken[action] += 1
+                if (after := key ^ change) not in allowed:
+                    count, allowed[after] = len(parents), self._step(key, after)
+                    if len(parents) > count:
+                        graph.found[action] += 1
+            if self._checks.liveness:
+                graph.edges[key] = tuple([after for after in allowed if allowed[after] and after != key])
+            queue.popleft()
+            self._one_by_one -= 1
+
+    def _step(self, key: int, after: int) -> bool:
+        """Check a step and its second state.  Returns whether the step belongs to the model."""
+        if self.steps_by_level:
+            with self._model.instance.at_level(self._graph.level(key)):
+                allowed = self._allow_step(key, after)
+        else:
+            allowed = self._allow_step(key, after)
+        if self._graph.walk:
+            return self._admit(key, after, allowed)
+        if self._graph.fingerprint is None and after in self._graph.parents:
+            return allowed
+        return self._visit(key, after, allowed)
+
+    def _allow_step(self, key: int, after: int) -> bool:
+        """Evaluate the tests of a step.  Returns whether it satisfies the action constraints."""
+        if self._checks.step_tests:
+            self._checks.test(self._checks.step_tests, key, key, after)
+        return not self.action_constraints or self._within(self.action_constraints, key, key, after)
+
+    def _visit(self, parent: int | None, key: int, allowed: bool) -> bool:
+        """Check a state, and add it to the queue if it is new.  Returns whether it belongs to the model."""
+        fingerprint = key if self._graph.fingerprint is None else self._graph.fingerprint(key)
+        if fingerprint in self._graph.parents and parent is not None:
+            return allowed
+        if not self._admit(parent, key, allowed) or fingerprint in self._graph.parents:
+            return False
+        self._graph.queue.append(key)
+        self._graph.parents[fingerprint] = parent
+        self._graph.newest = key
+        return True
+
+    def _admit(self, parent: int | None, key: int, allowed: bool) -> bool:
+        """Evaluate the invariants in a state.  Returns whether it is allowed and within the constraints."""
+        if self.by_level:
+            with self._model.instance.at_level(len(self._graph.path(parent)) + 1):
+                self._checks.test(self._checks.state_tests, parent, key, key)
+                return allowed and self._within(self._constraints, parent, key, key)
+        self._checks.test(self._checks.state_tests, parent, key, key)
+        return allowed and self._within(self._constraints, parent, key, key)
+
+    def _within(
+        self, constraints: Iterable[tuple[str, StepTest]], parent: int | None, key: int, after: int
+    ) -> bool:
+        """Evaluate constraints on a step; the behaviour goes through ``parent`` and ends with ``after``."""
+        try:
+            for name, holds in constraints:
+                if not holds(key, after):
+                    self._graph.rejected[name] = None
+                    return False
+        except NotExplored as error:
+            self._checks.fault([*self._graph.path(parent), after], error, None)
+            raise
+        return True
+
+    def walk_on(self, chance: Random) -> bool:
+        """Add a step to the current walk.  Returns whether there is one."""
+        key, failures = self._graph.walk[-1], self._checks.failures
+        following = self._space.successors(key, self._checks.failed)
+        if not following and failures == self._checks.failures:
+            self._checks.deadlock(key)
+        self.walked += 1
+        allowed = [after for after in dict.fromkeys(following) if self._step(key, after) and after != key]
+        if allowed:
+            self._graph.walk.append(chance.choice(allowed))
+        return bool(allowed)

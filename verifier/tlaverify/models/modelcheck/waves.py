@@ -1,0 +1,205 @@
+"""Expand many states of the queue at once, if nothing remarkable happens in them.
+
+A *wave* leaves the graph exactly as the search state by state would: with the same states, order, parents and
+counts.  It changes nothing if it meets a violation, an error or the limit.  The checker then goes through the
+same states one by one, so only it reports findings, and they do not depend on how a wave was divided.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from itertools import chain, islice
+from typing import Final, TypeAlias
+
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.liveness import StepTest
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.value_log import NotShared
+from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.states.problems import NotExplored
+
+_Origins: TypeAlias = dict[int, int]
+"""For each state, the first step to it: its source's index times the number of actions, plus its action."""
+_Expansion: TypeAlias = tuple[list[tuple[int, int]], list[int], list[tuple[int, ...]], list[int]]
+"""The new successors with their origins, the counts, the edges, and the ends of rejected steps."""
+_Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
+
+_CHUNKS: Final = 64
+_MIN_CHUNK: Final = 64
+_MAX_SUCCESSORS: Final = 200_000
+"""A chunk with more new states is left to the checker, which watches its limits after each state."""
+
+
+@dataclass(frozen=True, slots=True)
+class Expectations:
+    """What must hold in a wave.
+
+    invariants   each tests many states at once.
+    no_deadlock  whether each state must have a successor.
+    keep_edges   whether liveness is checked.
+    """
+
+    invariants: Sequence[Callable[[Sequence[int]], bool]]
+    step_tests: Sequence[StepTest]
+    constraints: _Constraints
+    action_constraints: _Constraints
+    no_deadlock: bool
+    keep_edges: bool
+
+
+class _Remarkable(Exception):
+    """The checker must look at the states of this wave."""
+
+
+class Waves:
+    """Adds waves to a graph, as long as the expectations stay the same."""
+
+    def __init__(
+        self, space: StateSpace, graph: StateGraph, workers: Workers, expected: Expectations
+    ) -> None:
+        self._space, self._graph, self._workers, self._expected = space, graph, workers, expected
+        self._actions = len(space.instance.system.actions)
+        self._wave = 0
+        self._reported: _Origins = {}
+        """The successors that this process has found in the chunks of a wave up to ``_position``."""
+        self._position = (0, 0)
+
+    def advance(self, size: int, limit: int, jobs: int) -> bool:
+        """Expand ``size`` states if fewer than ``limit`` are known afterwards.  Returns whether it did.
+
+        Raises OutOfSteps and MemoryLimit.
+        """
+        self._workers.start(jobs, (self._expand, self._fingerprints, self._test))
+        try:
+            self._advance(list(islice(self._graph.queue, size)), limit)
+        except (_Remarkable, NotExplored, NotShared, RecursionError):
+            return False
+        return True
+
+    def _advance(self, sources: list[int], limit: int) -> None:
+        graph, seen, run = self._graph, self._graph.parents, self._workers.map
+        chunks = _chunks(sources)
+        self._wave += 1
+        expansions = run(
+            self._expand, [(self._wave, i * len(chunks[0]), chunk) for i, chunk in enumerate(chunks)]
+        )
+        origins: _Origins = {}
+        known = seen if graph.fingerprint is None else ()
+        for found, *_ in expansions:
+            for key, origin in found:
+                if key not in known:
+                    origins.setdefault(key, origin)
+        if graph.fingerprint is None:
+            keys = list(origins)
+            rejected = self._rejected(keys)
+            fingerprints = keys = [key for key in keys if key not in rejected] if rejected else keys
+        else:
+            rejected, new = set(), self._representatives(list(origins))
+            fingerprints, keys = list(new), list(new.values())
+        run(self._test, _chunks([key for *_, outside in expansions for key in outside]))
+        if len(seen) + len(keys) >= limit:
+            raise _Remarkable
+        if self._expected.keep_edges:
+            edges = [own for _, _, all_edges, _ in expansions for own in all_edges]
+            if rejected:
+                edges = [tuple([after for after in own if after not in rejected]) for own in edges]
+            graph.edges.update(zip(sources, edges, strict=True))
+        steps = list(origins.values() if len(keys) == len(origins) else map(origins.__getitem__, keys))
+        actions = self._actions
+        parents = [sources[origin // actions] for origin in steps]
+        # In this order, Ctrl-C can at worst cause states to be expanded twice.
+        graph.queue.extend(keys)
+        seen.update(zip(fingerprints, parents, strict=True))
+        graph.newest = graph.queue[-1]
+        graph.found.update([origin % actions for origin in steps])
+        totals = map(sum, zip(*(taken for _, taken, *_ in expansions), strict=True))
+        graph.taken.update(Counter(dict(enumerate(totals))))
+        for _ in sources:
+            graph.queue.popleft()
+
+    def _representatives(self, keys: list[int]) -> dict[int, int]:
+        """For each new fingerprint, the first of its states that the constraints accept."""
+        fingerprints = chain.from_iterable(self._workers.map(self._fingerprints, _chunks(keys)))
+        seen = self._graph.parents
+        unseen = {key: own for key, own in zip(keys, fingerprints, strict=True) if own not in seen}
+        first = {own: key for key, own in reversed(unseen.items())}
+        rejected = self._rejected([key for key, own in unseen.items() if first[own] == key])
+        if rejected:  # a constraint may tell apart states with one fingerprint
+            rejected |= self._rejected([key for key, own in unseen.items() if key != first[own] in rejected])
+        new: dict[int, int] = {}
+        for key, own in unseen.items():
+            if key not in rejected:
+                new.setdefault(own, key)
+        return new
+
+    def _rejected(self, keys: list[int]) -> set[int]:
+        if not self._expected.invariants and not self._expected.constraints:
+            return set()
+        return set(chain.from_iterable(self._workers.map(self._test, _chunks(keys))))
+
+    def _expand(self, chunk: tuple[int, int, list[int]]) -> _Expansion:
+        (wave, first, keys), expected, actions = chunk, self._expected, self._actions
+        steps_of, tested = self._space.transitions.steps, expected.step_tests or expected.action_constraints
+        if wave != self._position[0] or first <= self._position[1]:  # only earlier chunks may hide a state
+            self._reported = {}
+        self._position, origins, before = (wave, first), self._reported, len(self._reported)
+        outside: list[int] = []
+        taken, edges, origin = [0] * actions, [], first * actions
+        note = origins.setdefault
+        for key in keys:
+            steps = steps_of(key)
+            if (not steps and expected.no_deadlock) or len(origins) - before > _MAX_SUCCESSORS:
+                raise _Remarkable
+            for action, change in steps:
+                taken[action] += 1
+                if not tested:
+                    note(key ^ change, origin + action)
+            if tested:
+                steps = [step for step in steps if self._allows(key, key ^ step[1], outside)]
+                for action, change in steps:
+                    note(key ^ change, origin + action)
+            if expected.keep_edges:
+                edges.append(tuple({key ^ change: None for _, change in steps if change}))
+            origin += actions
+        charge(Operation.TRANSITION, sum(taken) * (1 + len(expected.step_tests)) + 4 * len(keys))
+        return [*islice(reversed(origins.items()), len(origins) - before)][::-1], taken, edges, outside
+
+    def _allows(self, key: int, after: int, outside: list[int]) -> bool:
+        for holds in self._expected.step_tests:
+            if not holds(key, after):
+                raise _Remarkable
+        for name, holds in self._expected.action_constraints:
+            if not holds(key, after):
+                self._require_known(name)
+                outside.append(after)
+                return False
+        return True
+
+    def _fingerprints(self, keys: list[int]) -> list[int]:
+        assert self._graph.fingerprint is not None
+        return list(map(self._graph.fingerprint, keys))
+
+    def _test(self, keys: list[int]) -> list[int]:
+        """Evaluate the invariants, and return the states that a constraint rejects."""
+        charge(Operation.TRANSITION, len(keys))
+        if not all(holds(keys) for holds in self._expected.invariants):
+            raise _Remarkable
+        rejected: set[int] = set()
+        for name, holds in self._expected.constraints:
+            if own := [key for key in keys if key not in rejected and not holds(key, key)]:
+                self._require_known(name)
+                rejected.update(own)
+        return list(rejected)
+
+    def _require_known(self, constraint: str) -> None:
+        """The checker records which constraints have an effect."""
+        if constraint not in self._graph.rejected:
+            raise _Remarkable
+
+
+def _chunks(keys: list[int]) -> list[list[int]]:
+    size = max(len(keys) // _CHUNKS, min(_MIN_CHUNK, len(keys) // 4), 1)
+    return [keys[start : start + size] for start in range(0, len(keys), size)]

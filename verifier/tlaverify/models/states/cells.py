@@ -1,0 +1,193 @@
+"""States as integers, with a bit field for each *cell* such as ``f[p][q]``.
+
+Each distinct value of a cell is stored once and has a *code*.  A state's *key* is the sum of its codes, so a
+mask selects some cells, and a step is the exclusive or of two keys.  Different states have different keys.
+
+The first state decides which functions are split into cells.  A later value with another domain is stored as
+a whole, in a spare cell.  A field that is full gets the next free bit, which is 0 in all earlier keys.  So
+keys are short and stay valid, but **masks grow**: never keep one while a value may be encoded.
+
+Source: G. Holzmann, "State compression in SPIN" (1997).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from operator import getitem
+from typing import Any, Final, TypeAlias, TypeVar
+
+from tlaverify.models.evaluate.values import Function, Value, pairs
+from tlaverify.models.states.explore import State
+
+K = TypeVar("K")
+V = TypeVar("V")
+CellSet: TypeAlias = int
+"""One bit for the index of each cell."""
+
+_MAX_CELLS: Final = 128
+"""The number of cells into which one variable may be split."""
+_MAX_DEPTH: Final = 4
+_RECENT_FUNCTIONS: Final = 1024
+
+
+class Memo(dict[K, V]):
+    """The results of a function.  It starts anew when it has ``size`` of them."""
+
+    __slots__ = ("_find", "_size")
+
+    def __init__(self, find: Callable[[K], V], size: int | None = None) -> None:
+        self._find, self._size = find, size
+
+    def __missing__(self, key: K) -> V:
+        if len(self) == self._size:
+            self.clear()
+        found = self[key] = self._find(key)
+        return found
+
+
+@dataclass(slots=True, eq=False)
+class Projection:
+    """Some cells, and their bits in a key.  The layout keeps ``mask`` up to date."""
+
+    cells: CellSet
+    mask: int
+
+
+class Part:
+    """A variable, or an entry of a split function.
+
+    field    its cells.
+    domains  the spare cells of the functions around it.  The part exists in a key in which these are 0.
+    values   the value for ``key & field.mask``; ``codes`` is the inverse.
+    entries  the parts for the arguments of a split function.
+    """
+
+    __slots__ = ("codes", "domains", "entries", "field", "values")
+    field: Projection
+    domains: Projection
+    values: dict[int, Any]
+    codes: dict[Any, int]
+    entries: dict[Value, Part]
+
+
+class Cell(Part):
+    """A part that is not split.  Its first value has the code 0."""
+
+    __slots__ = ("index",)
+
+    def __init__(self, layout: Layout, domains: CellSet = 0) -> None:
+        self.index = len(layout.cells)
+        self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
+        self.values, self.codes, self.entries = {}, Memo(lambda value: layout.on_new(self, value)), {}
+        layout.cells.append(self)
+
+
+class SplitFunction(Part):
+    """A function with one part for each argument, and a spare cell for all values of another form."""
+
+    __slots__ = ("_codes", "_fields", "_type", "spare")
+
+    def __init__(self, layout: Layout, form: Any, spare: Cell, entries: dict[Value, Part]) -> None:
+        self.spare, self.entries, self.domains, self._type = spare, entries, spare.domains, form
+        self.field = layout.projection([spare, *entries.values()])
+        self.values, self.codes = Memo(self._decode, _RECENT_FUNCTIONS), Memo(self._encode, _RECENT_FUNCTIONS)
+        self._fields = [(part.values, part.field) for part in entries.values()]
+        self._codes = [part.codes for part in entries.values()]
+        spare.values[0] = None  # this code means that the entries hold the value
+
+    def _decode(self, code: int) -> Any:
+        if code & self.spare.field.mask:
+            return self.spare.values[code]
+        found = [values[code & field.mask] for values, field in self._fields]
+        return tuple(found) if self._type is tuple else Function(zip(self.entries, found, strict=True))
+
+    def _encode(self, value: Any) -> int:
+        if type(value) is self._type and len(value) == len(self.entries):
+            if self._type is tuple:
+                return sum(map(getitem, self._codes, value))
+            if value.keys() == self.entries.keys():
+                return sum(map(getitem, self._codes, map(value.__getitem__, self.entries)))
+        return self.spare.codes[value]
+
+
+class Layout:
+    """The cells of all variables.
+
+    note  is called with each new value of a variable that is stored as a whole.
+    """
+
+    def __init__(self, note: Callable[[Value], None]) -> None:
+        self._note, self._width = note, 0
+        self._fields: list[tuple[dict[int, Any], Projection]] = []
+        self._wanted: dict[tuple[int, ...], Projection] = {}
+        self.cells: Final[list[Cell]] = []
+        self.variables: list[Part] = []
+        """Empty until the first state is encoded."""
+        self.projections: Final = Memo(self._project)
+        self.on_new: Callable[[Cell, Value], int] = self.add
+        """Gives a new value its code.  Processes that share the layout must agree on the order."""
+        self.stored = 0
+        """The number of elements in all stored values, as a measure of the memory that they take."""
+
+    def _project(self, cells: CellSet) -> Projection:
+        return Projection(cells, sum(c.field.mask for c in self.cells if cells >> c.index & 1))
+
+    def projection(self, parts: Iterable[Part]) -> Projection:
+        """The cells of disjoint parts."""
+        return self.projections[sum(part.field.cells for part in parts)]
+
+    def of_variables(self, indices: Iterable[int]) -> Projection:
+        """The cells of these variables.  Before the first state, the result is filled in later."""
+        if self.variables:
+            return self.projection(self.variables[i] for i in indices)
+        return self._wanted.setdefault(tuple(indices), Projection(0, 0))
+
+    def add(self, cell: Cell, value: Value) -> int:
+        """The code of a value; the next free one if the value is new."""
+        if value in cell.codes:
+            return cell.codes[value]
+        code, mask = 0, cell.field.mask
+        if cell.values:  # count up within the bits of the mask
+            code = (next(reversed(cell.values)) | ~mask) + 1 & mask or self._widen(cell)
+        if not cell.domains.cells:
+            self._note(value)
+        if isinstance(value, frozenset | tuple | Function):
+            self.stored += len(value)
+        cell.values[code] = value
+        cell.codes[value] = code
+        return code
+
+    def _widen(self, cell: Cell) -> int:
+        bit = 1 << self._width
+        self._width += 1
+        for projection in (*self.projections.values(), *self._wanted.values()):
+            if projection.cells & cell.field.cells and projection is not cell.field:
+                projection.mask |= bit
+        cell.field.mask |= bit  # last, so that after Ctrl-C no code has a bit that some mask lacks
+        return bit
+
+    def key(self, state: State) -> int:
+        if not self.variables:
+            variables = [self._split(value, 0, _MAX_CELLS) for value in state]
+            for indices, projection in self._wanted.items():
+                projection.cells = sum(variables[i].field.cells for i in indices)
+            self._fields = [(part.values, part.field) for part in variables]
+            self.variables = variables
+        return sum([part.codes[value] for part, value in zip(self.variables, state, strict=True)])
+
+    def state(self, key: int) -> State:
+        return tuple([values[key & field.mask] for values, field in self._fields])
+
+    def _split(self, value: Value, domains: CellSet, room: int) -> Part:
+        cell = Cell(self, domains)
+        if (
+            isinstance(value, tuple | Function)
+            and 0 < len(value) <= room
+            and domains.bit_count() < _MAX_DEPTH
+        ):
+            inner, room = domains | cell.field.cells, room // len(value)
+            entries = {x: self._split(entry, inner, room) for x, entry in pairs(value).items()}
+            return SplitFunction(self, type(value), cell, entries)
+        self.add(cell, value)
+        return cell

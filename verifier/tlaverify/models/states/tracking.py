@@ -1,0 +1,172 @@
+"""States that record which of their cells generated code reads (``compile/tracked.py``).
+
+The code sees a state only through these classes, and they record each cell before they look at it.  So the
+code has the same result in every state that agrees on the recorded cells.  A written cell counts as read.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Any, Final, TypeAlias
+
+from tlaverify.models.evaluate.values import Function, Value, pairs
+from tlaverify.models.states.cells import CellSet, Layout, Memo, Part
+from tlaverify.models.states.compile.computed import apply, update
+
+CellPath: TypeAlias = Any
+"""The index of a variable, or a tuple of that index and arguments: ``(2, p, q)`` for ``f[p][q]``."""
+_Place: TypeAlias = tuple[Part, tuple[Value, ...], CellSet]
+"""The smallest part that holds a path, the remaining arguments, and the cells that determine the value."""
+_Same: TypeAlias = Callable[[Value, Value], bool]
+
+_MAX_PATHS: Final = 20_000
+
+
+class Change(int):
+    """A variable's next value, as the bits in which the next key differs.  No TLA+ value has this type."""
+
+    __slots__ = ()
+
+
+class Tracker:
+    """What the tracked states of one layout share."""
+
+    def __init__(self, layout: Layout) -> None:
+        self.layout: Final = layout
+        self.usual_places: Final = Memo[CellPath, _Place](lambda path: self.place(path, 0), _MAX_PATHS)
+
+    def place(self, path: CellPath, key: int) -> _Place:
+        variable, *rest = (path,) if type(path) is int else path
+        part = self.layout.variables[variable]
+        while rest and (entry := part.entries.get(rest[0])) and not key & entry.domains.mask:
+            part, rest = entry, rest[1:]
+        return part, tuple(rest), part.domains.cells | part.field.cells
+
+
+class TrackedState(dict[CellPath, Any]):
+    """``state[path]`` is the value at the path.  ``reads`` has the cells of each access, in their order."""
+
+    __slots__ = ("_key", "_tracker", "reads")
+
+    def __init__(self, tracker: Tracker, key: int) -> None:
+        self._tracker, self._key = tracker, key
+        self.reads: list[CellSet] = []
+
+    def __missing__(self, path: CellPath) -> Any:
+        value = self[path] = self.read(path, 0)
+        return value
+
+    def read(self, path: CellPath, change: int) -> Any:
+        """The value at a path after a change."""
+        key = self._key ^ change if change else self._key
+        part, rest, cells = self._tracker.usual_places[path]
+        if key & part.domains.mask:
+            part, rest, cells = self._tracker.place(path, key)
+        self.reads.append(cells)
+        value = part.values[key & part.field.mask]
+        for argument in rest:
+            value = apply(value, argument)
+        return value
+
+    def after(self, assigned: Any, path: CellPath) -> Any:
+        """The value at a path into a primed variable, to which a value or a Change was assigned."""
+        if type(assigned) is Change:
+            return self.read(path, assigned)
+        for argument in () if type(path) is int else path[1:]:
+            assigned = apply(assigned, argument)
+        return assigned
+
+    def outline(self, path: CellPath) -> Any:
+        """A value with the same domain as that at the path; if possible, without reading its entries."""
+        part, rest, _ = self._tracker.usual_places[path]
+        entry = next(iter(part.entries.values()), None)
+        if rest or entry is None or self._key & entry.domains.mask:
+            return self[path]
+        self.reads.append(entry.domains.cells)
+        return part.values[0]
+
+    def edit(self, change: int, path: CellPath, new: Callable[[Any], Any]) -> Change:
+        """Add ``!path = new(@)`` to a change."""
+        key = self._key ^ change
+        part, rest, cells = self._tracker.usual_places[path]
+        if key & part.domains.mask:
+            part, rest, cells = self._tracker.place(path, key)
+        code = key & part.field.mask
+        value = _updated(part.values[code], rest, new) if rest else new(part.values[code])
+        self.reads.append(cells)
+        return Change(change ^ code ^ part.codes[value])
+
+    def override(self, variable: int, first: Any, merged: Callable[[Any, Any], Any]) -> Any:
+        """``first @@ variable``; as a Change if the domain stays the same."""
+        own = self.outline(variable)
+        functions = isinstance(first, tuple | Function) and isinstance(own, tuple | Function)
+        if not functions or not pairs(first).keys() <= pairs(own).keys():
+            return merged(first, self[variable])
+        change = KEPT
+        for argument, value in pairs(first).items():
+            change = self.edit(change, (variable, argument), _constantly(value))
+        return change
+
+    def equal(self, variable: int, left: Any, right: Any, same: _Same) -> bool:
+        """Compare two next values of a variable, each a value or a Change."""
+        if type(left) is not Change or type(right) is not Change:
+            return same(self.after(left, variable), self.after(right, variable))
+        part, difference, path = self._tracker.layout.variables[variable], left ^ right, [variable]
+        if not difference & part.field.mask:
+            return True
+        # Different codes may belong to values that cannot be compared, so ``same`` gets one such pair.
+        while found := _differing_entry(part, difference):
+            argument, part = found
+            path.append(argument)
+        return same(self.read(tuple(path), left), self.read(tuple(path), right))
+
+    def changes(self, steps: Iterable[tuple[Any, ...]], active: Iterable[int]) -> tuple[int, ...]:
+        """The change of the key in each step of an action, which keeps all but the ``active`` variables."""
+        found, written, variables = [], 0, self._tracker.layout.variables
+        for step in steps:
+            change = 0
+            for variable in active:
+                if type(assigned := step[variable]) is Change:
+                    change ^= assigned
+                else:
+                    part = variables[variable]
+                    written |= part.field.cells
+                    change ^= part.codes[assigned] ^ self._key & part.field.mask
+            found.append(change)
+        self.reads.append(written)
+        return tuple(found)
+
+
+class TrackedSuccessor(dict[CellPath, Any]):
+    """The second state of a step.  It has a value or a Change for each variable."""
+
+    __slots__ = ("_before", "assigned")
+
+    def __init__(self, before: TrackedState, assigned: tuple[Any, ...]) -> None:
+        self._before, self.assigned = before, assigned
+
+    def __missing__(self, path: CellPath) -> Any:
+        value = self[path] = self._before.after(self.assigned[path if type(path) is int else path[0]], path)
+        return value
+
+    def outline(self, path: CellPath) -> Any:
+        return self[path]
+
+
+KEPT: Final = Change(0)
+
+
+def _constantly(value: Value) -> Callable[[Value], Value]:
+    return lambda _: value
+
+
+def _updated(function: Any, path: tuple[Value, ...], new: Callable[[Any], Any]) -> Any:
+    return update(function, path[0], (lambda old: _updated(old, path[1:], new)) if path[1:] else new)
+
+
+def _differing_entry(part: Part, difference: int) -> tuple[Any, Part] | None:
+    """An entry in which two keys differ, if both have the function in its split form."""
+    for argument, entry in part.entries.items():
+        if difference & entry.field.mask and not difference & entry.domains.mask:
+            return argument, entry
+    return None
