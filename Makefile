@@ -84,6 +84,12 @@ docs: .venv/.docs-stamp
 bench: .venv/.dev-stamp
 	$(BIN)/python -m bench scaling $(BENCH_ARGS)
 	$(BIN)/python -m bench exploration $(EXPLORATION_ARGS)
+ifdef CHECKOUTS
+	$(BIN)/python -m bench large_models $(CHECKOUTS) $(LARGE_MODELS_ARGS)
+	$(BIN)/python -m bench large_models $(CHECKOUTS) --two-jobs
+else
+	@echo 'skipped large_models: set CHECKOUTS to the folder with the repositories of bench/large_models.toml'
+endif
 
 drills: .venv/.runtime-stamp
 	$(BIN)/python -m bench drills kill

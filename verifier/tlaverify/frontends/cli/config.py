@@ -33,7 +33,7 @@ class Settings:
     jobs           the number of worker processes; None for the number of cores.
     budget         multiplies the portfolio's budgets of solver resources, which do not depend on time.
     timeout        an additional time limit for each query, in seconds; None for the portfolio's own limit.
-    memory         the memory limit of a worker in MiB.
+    memory         the memory limit of a worker, and of an exploration, in MiB.
     seed           the solvers' random seed.
     solver         the solvers to use, by driver name.
     encoding       the encodings to use, by strategy name; empty for all.
