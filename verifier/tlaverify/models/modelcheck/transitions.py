@@ -8,8 +8,10 @@ are the same either way.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import reduce
+from operator import or_
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
@@ -17,7 +19,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Node, Tree
-from tlaverify.models.states.cells import Memo, Projection
+from tlaverify.models.states.cells import CellSet, Memo, Projection
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import FAILURES
 from tlaverify.models.states.problems import NotExplored
@@ -47,6 +49,7 @@ class _Action:
     active     the indices of the variables that it uses.
     depends    the cells that determine its steps.
     trackable  whether the cache by cells is still to be tried.
+    joined     whether its cases that read the same cells have been joined.
     states, misses  counted since it has its present ``cases``.
     """
 
@@ -57,17 +60,22 @@ class _Action:
     by_level: bool
     trackable: bool
     cases: list[_Case] = field(default_factory=list)
+    joined: bool = False
     states: int = 0
     misses: int = 0
 
 
 @dataclass(slots=True, eq=False)
 class _Case:
-    """A ground action with its tracked code, or a whole action without."""
+    """Neighbouring ground actions with their tracked code, or a whole action without.
+
+    read  all cells that it has read so far.
+    """
 
     action: _Action
     tree: Tree
-    code: GroundCode | None
+    codes: Sequence[GroundCode]
+    read: CellSet = 0
 
 
 class _Guards:
@@ -130,7 +138,7 @@ class Transitions:
             by_level=by_level,
             trackable=instance.is_trackable(formula),
         )
-        action.cases = [_Case(action, self._space.forest.tree(), None)]
+        action.cases = [_Case(action, self._space.forest.tree(), ())]
         return action
 
     def steps(self, key: int, failed: OnFailure | None = None) -> list[tuple[int, int]]:
@@ -179,23 +187,23 @@ class Transitions:
         raise AssertionError("no action has this step")
 
     def _miss(self, case: _Case, key: int) -> Steps:
-        space, action, code = self._space, case.action, case.code
+        space, action = self._space, case.action
         action.misses += 1
-        if code is None:
+        if not case.codes:
             changes, reads = self._changes(action, key), [action.depends.cells]
         else:
-            space.instance.count_calls(code.function)
-            state = TrackedState(space.tracker, key)
+            state, rows = TrackedState(space.tracker, key), []
             try:
-                changes, reads = (
-                    state.changes(code.function(state, *code.arguments), action.active),
-                    state.reads,
-                )
+                for code in case.codes:
+                    space.instance.count_calls(code.function)
+                    rows += code.function(state, *code.arguments)
+                changes, reads = state.changes(rows, action.active), state.reads
+                case.read = reduce(or_, reads, case.read)
             except (*FAILURES, NotExplored):
-                self._replace_cases(action, [None])
+                self._replace_cases(action, [()])
                 raise _TrackingFailed from None
         steps = self._shared[tuple([(action.number, change) for change in changes])] if changes else ()
-        space.forest.store(case.tree, 0, key, reads, steps)
+        space.forest.store(case.tree, 0, key, reads, steps, size=1 + len(steps) // 4)
         return steps
 
     def _changes(self, action: _Action, key: int) -> tuple[int, ...]:
@@ -224,10 +232,16 @@ class Transitions:
             if action.trackable:
                 if action.states >= self._space.cells_from and action.misses > _MIN_MISS_RATE * action.states:
                     self._start_tracking(action)
-            elif action.misses > max(
-                _TRIAL_MISSES, _MAX_MISS_RATE * action.states * len(action.cases)
-            ) and any(case.code for case in action.cases):
-                self._replace_cases(action, [None])
+            elif any(case.codes for case in action.cases):
+                self._review_tracking(action)
+
+    def _review_tracking(self, action: _Action) -> None:
+        if not action.joined and action.misses > 2 * self._space.cells_from:
+            action.joined = True
+            if len(runs := _alike(action.cases)) < len(action.cases):
+                self._replace_cases(action, runs)
+        elif action.misses > max(_TRIAL_MISSES, _MAX_MISS_RATE * action.states * len(action.cases)):
+            self._replace_cases(action, [()])
 
     def _start_tracking(self, action: _Action) -> None:
         instance, action.trackable = self._space.instance, False
@@ -236,18 +250,34 @@ class Transitions:
             codes = compile_ground(instance, parts, action=True)
         except (NotExplored, SyntaxError, RecursionError):  # Python limits the nesting of expressions
             return
-        self._replace_cases(action, codes)
+        self._replace_cases(action, [[code] for code in codes])
 
-    def _replace_cases(self, action: _Action, codes: Iterable[GroundCode | None]) -> None:
+    def _replace_cases(self, action: _Action, runs: Iterable[Sequence[GroundCode]]) -> None:
         forest = self._space.forest
         for case in action.cases:
             forest.clear(case.tree)
-        action.cases = [_Case(action, forest.tree(), code) for code in codes]
+        action.cases = [_Case(action, forest.tree(), codes) for codes in runs]
         action.states = action.misses = 0
         self._guards, self._regroup = self._new_guards(), True
 
     def _new_guards(self) -> _Guards:
         return _Guards([case for action in self._actions for case in action.cases])
+
+
+def _alike(cases: Iterable[_Case]) -> list[list[GroundCode]]:
+    """Join neighbours of which one reads all that the other does, like those of ``Write(p, value)``.
+
+    Apart, they would all miss in the same states.
+    """
+    runs: list[list[GroundCode]] = []
+    read = 0
+    for case in cases:
+        if not runs or read | case.read not in (read, case.read):
+            runs.append([])
+            read = 0
+        runs[-1] += case.codes
+        read |= case.read
+    return runs
 
 
 def _active(action: Term, definitions: Mapping[Symbol, Definition], seen: set[Symbol]) -> Iterator[Symbol]:

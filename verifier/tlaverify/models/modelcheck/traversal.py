@@ -29,7 +29,7 @@ STATES_PER_BATCH: Final = 2_000
 _ELEMENTS_PER_BATCH: Final = 100_000
 """A batch ends early if its new values have this many elements, so that the memory is measured in time."""
 _MIN_WAVE: Final = 64
-_MAX_WAVE: Final = 16_384
+_MAX_WAVE: Final = 4_096
 _WAVE_SHARE: Final = 8
 """A wave has at most this fraction of the known states, which bounds the work that a violation wastes."""
 

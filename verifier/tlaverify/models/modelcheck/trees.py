@@ -61,12 +61,17 @@ class Forest:
         tree.size = 0
         tree.roots.clear()
 
-    def store(self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any) -> None:
-        """Keep a result for all keys that agree with ``key`` on the cells that were read."""
+    def store(
+        self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any, *, size: int = 1
+    ) -> None:
+        """Keep a result for all keys that agree with ``key`` on the cells that were read.
+
+        size  the number of small results that would take as much memory.
+        """
         if self._size > _MIN_SIZE + self.room:
             self.clear(max(self._trees, key=lambda other: other.size))
         table, index, missing = tree.roots, root, reduce(or_, reads, 0)
-        depth, bits, size = 0, 0, 1
+        depth = bits = 0
         while missing:
             node = table.get(index)
             if type(node) is not Node:

@@ -27,7 +27,7 @@ _Expansion: TypeAlias = tuple[list[tuple[int, int]], list[int], list[tuple[int, 
 """The new successors with their origins, the counts, the edges, and the ends of rejected steps."""
 _Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
 
-_CHUNKS: Final = 64
+_CHUNKS: Final = 32
 _MIN_CHUNK: Final = 64
 _MAX_SUCCESSORS: Final = 200_000
 """A chunk with more new states is left to the checker, which watches its limits after each state."""
