@@ -60,7 +60,6 @@ class CachedTerm:
         new = [key for key in dict.fromkeys(map(self._now.mask.__and__, keys)) if not known.get(key)]
         if not self._by_cells or not self._from_cells(new):
             return all(map(self._of_state, new, new))
-        charge(Operation.TRANSITION, len(new) * len(self._by_cells) // _LOOKUPS_PER_TRANSITION)
         if len(known) >= _MAX_CACHED:
             known.clear()
         known.update(dict.fromkeys(new, True))
@@ -144,6 +143,7 @@ class CachedTerm:
 
     def _from_cells(self, keys: Sequence[int]) -> bool | None:
         """Whether all conjuncts hold for all keys; None if the ordinary code must decide."""
+        charge(Operation.TRANSITION, 1 + len(keys) * len(self._by_cells) // _LOOKUPS_PER_TRANSITION)
         for tree, code in self._by_cells:
             self._lookups += len(keys)
             root = tree.roots.get(0)

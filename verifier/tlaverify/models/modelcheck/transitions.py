@@ -39,6 +39,8 @@ _MIN_MISS_RATE: Final = 0.01
 _TRIAL_MISSES: Final = 4_000
 """The hit rate by cells is judged only after this many misses."""
 _MAX_MISS_RATE: Final = 0.5
+_USELESS_MISS_RATE: Final = 0.99
+_STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
 
 
@@ -49,6 +51,7 @@ class _Action:
     active     the indices of the variables that it uses.
     depends    the cells that determine its steps.
     trackable  whether the cache by cells is still to be tried.
+    stores     whether its results are kept now.
     joined     whether its cases that read the same cells have been joined.
     states, misses  counted since it has its present ``cases``.
     """
@@ -60,6 +63,7 @@ class _Action:
     by_level: bool
     trackable: bool
     cases: list[_Case] = field(default_factory=list)
+    stores: bool = True
     joined: bool = False
     states: int = 0
     misses: int = 0
@@ -186,10 +190,12 @@ class Transitions:
                 continue
         raise AssertionError("no action has this step")
 
-    def _miss(self, case: _Case, key: int) -> Steps:
+    def _miss(self, case: _Case, key: int) -> Iterable[tuple[int, int]]:
         space, action = self._space, case.action
         action.misses += 1
         if not case.codes:
+            if not action.stores:
+                return [(action.number, change) for change in self._changes(action, key)]
             changes, reads = self._changes(action, key), [action.depends.cells]
         else:
             state, rows = TrackedState(space.tracker, key), []
@@ -234,6 +240,14 @@ class Transitions:
                     self._start_tracking(action)
             elif any(case.codes for case in action.cases):
                 self._review_tracking(action)
+            elif action.states >= _TRIAL_MISSES:
+                self._review_storing(action)
+
+    def _review_storing(self, action: _Action) -> None:
+        """An action that almost never hits, like that of a counter, keeps no results for a while."""
+        if action.stores or action.states >= _STATES_WITHOUT_STORING:
+            action.stores = not action.stores or action.misses < _USELESS_MISS_RATE * action.states
+            action.states = action.misses = 0
 
     def _review_tracking(self, action: _Action) -> None:
         if not action.joined and action.misses > 2 * self._space.cells_from:

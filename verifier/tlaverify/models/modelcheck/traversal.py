@@ -156,6 +156,7 @@ class Traversal:
         room = layout.stored + _ELEMENTS_PER_BATCH
         try:
             for key in more:
+                charge(Operation.TRANSITION, len(layout.cells) + len(self._checks.state_tests))
                 self._checks.test(self._checks.initial_tests, None, key, key)
                 if self._visit(None, key, True):
                     self._graph.roots.append(key)

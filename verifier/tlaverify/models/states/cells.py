@@ -143,7 +143,7 @@ class Layout:
             return self.projection(self.variables[i] for i in indices)
         return self._wanted.setdefault(tuple(indices), Projection(0, 0))
 
-    def add(self, cell: Cell, value: Value) -> int:
+    def add(self, cell: Cell, value: Any) -> int:
         """The code of a value; the next free one if the value is new."""
         if value in cell.codes:
             return cell.codes[value]
@@ -152,7 +152,7 @@ class Layout:
             code = (next(reversed(cell.values)) | ~mask) + 1 & mask or self._widen(cell)
         if not cell.domains.cells:
             self._note(value)
-        if isinstance(value, frozenset | tuple | Function):
+        if type(value) in (frozenset, tuple, Function):
             self.stored += len(value)
         cell.values[code] = value
         cell.codes[value] = code
