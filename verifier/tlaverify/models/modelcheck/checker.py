@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from itertools import product
+from itertools import islice, product
 from math import inf
 from random import Random
 from typing import Final
@@ -125,13 +125,10 @@ class ModelChecker:
 
     def some_states(self, count: int) -> list[State]:
         """At most ``count`` of the explored states, evenly spread over the order of their discovery."""
-        keys = list(
-            dict.fromkeys(
-                [*(key for key in self._graph.parents.values() if key is not None), *self._graph.queue]
-            )
-        )
-        keys = list(self._graph.parents) if self._graph.fingerprint is None else keys
-        return [self._space.state(key) for key in keys[:: len(keys) // count + 1]]
+        graph, keys = self._graph, self._graph.parents
+        if graph.fingerprint is not None:
+            keys = dict.fromkeys([*(key for key in graph.parents.values() if key is not None), *graph.queue])
+        return [self._space.state(key) for key in islice(keys, 0, None, len(keys) // count + 1)]
 
     def is_open(self, check: Check) -> bool:
         """Whether the check is one of the exploration's, and is not settled."""
