@@ -234,3 +234,13 @@ def test_the_level_of_a_state(explore: Explore) -> None:
     answers = rows(explore(body, "SPECIFICATION Spec CONSTRAINT Few INVARIANTS Counts Early"))
     assert answers["Counts"] == "true in all 3 states within Few; not proved"
     assert answers["Early"] == "violated after 2 steps"
+
+
+def test_membership_in_a_union_of_listed_infinite_sets(explore: Explore) -> None:
+    body = r"""VARIABLE x
+Init == x = [a |-> <<0>>]
+Next == x' = [a |-> <<-1>>]
+Wide == x \in [a : UNION {[{1} -> Int]}]
+Narrow == x \in [a : UNION {[{1} -> Nat]}]"""
+    answers = explore(body, "INIT Init NEXT Next INVARIANTS Wide Narrow")
+    assert (answers["Wide"].status, answers["Narrow"].status) == (Status.TRUE_IN_ALL, Status.VIOLATED)

@@ -300,6 +300,8 @@ class TermProperties:
                 return any(map(self.lazy, term.args[1:]))
             if term.op.name == "UNION":
                 part = term.args[0]
+                if is_builtin(part, "{}"):
+                    return any(map(self.infinite, part.args))
                 return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
             return term.op.name in _LAZY
         return False
