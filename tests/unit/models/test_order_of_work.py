@@ -76,3 +76,10 @@ Apart == n >= 0 /\ (n > 0 => (Side * Side * Side * Side * Side * Side * Side) % 
     assert folder.verify("infer Cube.tla --budget 0.2 --write") == 11
     assert "proved only for Side = 2" in folder.output and "--assume 'Side = 2'" in folder.output
     assert not Path("CubeProof.tla").exists()
+
+
+def test_the_limit_also_ends_the_steps_of_a_single_state(folder) -> None:
+    body = "VARIABLE n\nInit == n = 0\nNext == n = 0 /\\ n' \\in 1..9000\nSmall == n < 9000"
+    folder.module("Wide", body, "INIT Init NEXT Next INVARIANT Small CHECK_DEADLOCK FALSE")
+    assert folder.verify("check Wide.tla --max-states 10") == 11 and "the first 2001 states" in folder.output
+    assert folder.verify("check Wide.tla --max-states 20000") == 10

@@ -53,6 +53,8 @@ class Traversal:
         self.by_level = self.steps_by_level = False
         """Whether the tests of states, or of steps, read the level."""
         self._more_initial: Iterator[int] | None = None
+        self._rest: Iterator[bool] | None = None
+        """The unfinished expansion of the first state of the queue."""
         self._started = False
         """Whether all initial states are known."""
         self.reductions: tuple[str, ...] = ()
@@ -113,7 +115,7 @@ class Traversal:
             return
         size = min(queued, _MAX_WAVE, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
         closely = self._one_by_one > 0 or self._checks.failures or self.by_level or self.steps_by_level
-        if closely or count < waves_from or size < max(1, min(_MIN_WAVE, waves_from)):
+        if closely or self._rest or count < waves_from or size < max(1, min(_MIN_WAVE, waves_from)):
             self.end_waves()
             self._expand(goal)
         elif not self._wave(size, limit, parallel):
@@ -169,25 +171,35 @@ class Traversal:
         self._started = True
 
     def _expand(self, limit: float) -> None:
-        graph, layout, steps_of = self._graph, self._space.layout, self._space.transitions.steps
-        queue, parents, room = graph.queue, graph.parents, layout.stored + _ELEMENTS_PER_BATCH
-        while queue and len(parents) < limit and self._checks.wanted and layout.stored < room:
-            key, failures = queue[0], self._checks.failures
-            steps = steps_of(key, self._checks.failed)
-            charge(Operation.TRANSITION, 2 * len(steps) + len(self._checks.state_tests) + 4)
-            if not steps and failures == self._checks.failures:
-                self._checks.deadlock(key)
-            allowed: dict[int, bool] = {}
-            for action, change in steps:
-                graph.taken[action] += 1
-                if (after := key ^ change) not in allowed:
-                    count, allowed[after] = len(parents), self._step(key, after)
-                    if len(parents) > count:
-                        graph.found[action] += 1
-            if self._checks.liveness:
-                graph.edges[key] = tuple([after for after in allowed if allowed[after] and after != key])
-            queue.popleft()
-            self._one_by_one -= 1
+        graph, layout = self._graph, self._space.layout
+        room = layout.stored + _ELEMENTS_PER_BATCH
+        while graph.queue and len(graph.parents) < limit and self._checks.wanted and layout.stored < room:
+            rest, self._rest = self._rest, None  # after an exception, the state is expanded again
+            rest = rest or self._expand_first()
+            if next(rest, False):
+                self._rest = rest
+
+    def _expand_first(self) -> Iterator[bool]:
+        """Expand the first state of the queue.  It may have a million steps, so yield after each batch."""
+        graph, parents = self._graph, self._graph.parents
+        key, failures = graph.queue[0], self._checks.failures
+        steps = self._space.transitions.steps(key, self._checks.failed)
+        charge(Operation.TRANSITION, 2 * len(steps) + len(self._checks.state_tests) + 4)
+        if not steps and failures == self._checks.failures:
+            self._checks.deadlock(key)
+        allowed: dict[int, bool] = {}
+        for action, change in steps:
+            graph.taken[action] += 1
+            if (after := key ^ change) not in allowed:
+                count, allowed[after] = len(parents), self._step(key, after)
+                if len(parents) > count:
+                    graph.found[action] += 1
+                if not len(allowed) % STATES_PER_BATCH:
+                    yield True
+        if self._checks.liveness:
+            graph.edges[key] = tuple([after for after in allowed if allowed[after] and after != key])
+        graph.queue.popleft()
+        self._one_by_one -= 1
 
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""

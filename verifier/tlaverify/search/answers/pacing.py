@@ -18,7 +18,7 @@ _MIN_GROWTH: Final = 1.3
 class PacedExploration:
     """Raises the limit of an exploration in steps, which it chooses by the cost of the states so far.
 
-    limit  the number of states that have been asked for.
+    limit  the number of states that have been asked for or found.
     spent  the nominal seconds that they took.
     """
 
@@ -39,6 +39,7 @@ class PacedExploration:
         began = seconds_spent()
         self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += seconds_spent() - began
+        self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
         if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states
         return True
