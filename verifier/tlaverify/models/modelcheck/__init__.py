@@ -14,7 +14,7 @@
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
 ``resources``   the number of jobs, and the limit on memory.
-``space``       states as integers, with the cached ``transitions`` and ``formulas``.
+``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
 ``reduction``   SYMMETRY and VIEW.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.

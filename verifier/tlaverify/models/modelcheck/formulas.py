@@ -8,18 +8,16 @@ errors: if the tracked code fails, the second cache is dropped.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, compile_ground, ground_conjuncts
+from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.trees import Node, Tree
 from tlaverify.models.states.instance import FAILURES
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.tracking import Change, TrackedState, TrackedSuccessor
-
-if TYPE_CHECKING:
-    from tlaverify.models.modelcheck.space import StateSpace
 
 _MAX_CACHED: Final = 4096
 """The number of values that are kept by variables.  Breadth-first search often needs recent ones."""
@@ -37,7 +35,7 @@ class CachedTerm:
     """
 
     def __init__(
-        self, space: StateSpace, term: Term, bindings: Bindings, formula: bool, invariant: bool
+        self, space: KeySpace, term: Term, bindings: Bindings, formula: bool, invariant: bool
     ) -> None:
         instance, reads = space.instance, space.instance.reads(term)
         self._space, self._term, self._bindings = space, term, bindings

@@ -12,12 +12,13 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import reduce
 from operator import or_
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import Final, TypeAlias
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
+from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Node, Tree
 from tlaverify.models.states.cells import CellSet, Memo, Projection
 from tlaverify.models.states.explore import State
@@ -25,9 +26,6 @@ from tlaverify.models.states.instance import FAILURES
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.unfold import components
-
-if TYPE_CHECKING:
-    from tlaverify.models.modelcheck.space import StateSpace
 
 Steps: TypeAlias = tuple[tuple[int, int], ...]
 """For each step, the index of its action and the bits of the key that it changes."""
@@ -121,7 +119,7 @@ class _TrackingFailed(Exception):
 class Transitions:
     """The next-state relation on keys.  The constructor raises NotExplored if it cannot be compiled."""
 
-    def __init__(self, space: StateSpace, level_of: Callable[[int], int] | None) -> None:
+    def __init__(self, space: KeySpace, level_of: Callable[[int], int] | None) -> None:
         self._space, self._level_of = space, level_of
         self._actions = [self._compile(number) for number, _ in enumerate(space.instance.system.actions)]
         self._guards = self._new_guards()

@@ -18,7 +18,6 @@ from operator import getitem
 from typing import Any, Final, TypeAlias, TypeVar
 
 from tlaverify.models.evaluate.values import Function, Value, pairs
-from tlaverify.models.states.explore import State
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -167,7 +166,7 @@ class Layout:
         cell.field.mask |= bit  # last, so that after Ctrl-C no code has a bit that some mask lacks
         return bit
 
-    def key(self, state: State) -> int:
+    def key(self, state: tuple[Value, ...]) -> int:
         if not self.variables:
             variables = [self._split(value, 0, _MAX_CELLS) for value in state]
             for indices, projection in self._wanted.items():
@@ -176,7 +175,7 @@ class Layout:
             self.variables = variables
         return sum([part.codes[value] for part, value in zip(self.variables, state, strict=True)])
 
-    def state(self, key: int) -> State:
+    def state(self, key: int) -> tuple[Value, ...]:
         return tuple([values[key & field.mask] for values, field in self._fields])
 
     def _split(self, value: Value, domains: CellSet, room: int) -> Part:

@@ -1,0 +1,33 @@
+"""What all cached actions and formulas of one instance share."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Final
+
+from tlaverify.kernel.term import Symbol
+from tlaverify.models.modelcheck.trees import Forest
+from tlaverify.models.states.cells import Layout, Memo, Projection
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.tracking import Tracker
+
+_RECENT_STATES: Final = 64
+
+
+class KeySpace:
+    """Turns states into keys and back, and holds the caches.  For ``cells_from`` see ``Resources``."""
+
+    def __init__(self, instance: Instance, cells_from: float) -> None:
+        self.instance: Final = instance
+        self.cells_from: Final = cells_from
+        self.layout: Final = Layout(instance.note_value)
+        self.tracker: Final = Tracker(self.layout)
+        self.forest: Final = Forest(self.layout)
+        self.key: Final = self.layout.key
+        self.state: Final = Memo(self.layout.state, _RECENT_STATES).__getitem__
+
+    def projection(self, variables: Collection[Symbol]) -> Projection:
+        """The cells of these variables."""
+        return self.layout.of_variables(
+            i for i, v in enumerate(self.instance.system.variables) if v in variables
+        )
