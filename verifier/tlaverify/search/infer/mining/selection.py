@@ -10,6 +10,7 @@ from typing import Final
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.search.engine.turns import seconds_spent
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.counters import counter_equations, sums_of_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
@@ -22,6 +23,8 @@ TRIES: Final = 600
 """The states that are spliced for each new conjunct."""
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
+_MAX_SECONDS: Final = 15.0
+"""The nominal seconds between two questions to the prover.  Successful selections take less than half."""
 _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _MAX_SUPPORT: Final = 5
@@ -149,9 +152,12 @@ class FactSelection:
 
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
+        deadline = seconds_spent() + _MAX_SECONDS
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
+            if seconds_spent() > deadline:
+                return False
             if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
                 return False
             target = failure[0]
