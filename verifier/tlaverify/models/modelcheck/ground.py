@@ -15,8 +15,20 @@ from itertools import product
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
-from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
 
@@ -91,7 +103,7 @@ class _Splitter:
     def _expanded(self, term: Term) -> Term:
         """Unlike ``unfold_head``, this keeps a LET, whose definitions are evaluated only once."""
         while isinstance(term, Apply) and (found := self._instance.own_definitions.get(term.op)):
-            if found.recursive or self._instance.is_native(term):
+            if found.recursive or self._instance.is_native(term) or not all(map(_is_cheap, term.args)):
                 break
             term = expand_call(found, term.args)
         return term
@@ -104,8 +116,23 @@ class _Splitter:
         if not is_builtin(functions, "[->]"):
             return term
         (domain, values), x = functions.args, fresh("x")
+        if self._instance.reads(values).now:
+            return term  # for an empty domain, the parts would not notice that the range is undefined
         entries = forall([Bound(x, domain)], builtin("\\in", builtin("APPLY", function, ref(x)), values))
         return builtin("/\\", builtin("=", builtin("DOMAIN", function), domain), entries)
+
+
+def _is_cheap(argument: Term) -> bool:
+    """Whether an argument may be computed again at each use, which an expanded call does."""
+    for part in subterms(argument):
+        is_call = (
+            isinstance(part, Apply)
+            and part.op.kind is Kind.DEFINED
+            and (part.args or part.op.level is not Level.CONSTANT)
+        )
+        if is_call or isinstance(part, Bind):
+            return False
+    return True
 
 
 def _is_cell(term: Term) -> bool:

@@ -162,6 +162,7 @@ class Traversal:
                 self._checks.test(self._checks.initial_tests, None, key, key)
                 if self._visit(None, key, True):
                     self._graph.roots.append(key)
+                self._workers.memory.check()
                 if len(self._graph.parents) >= limit or not self._checks.wanted or layout.stored >= room:
                     self._more_initial = more
                     return
@@ -178,6 +179,7 @@ class Traversal:
             rest = rest or self._expand_first()
             if next(rest, False):
                 self._rest = rest
+            self._workers.memory.check()
 
     def _expand_first(self) -> Iterator[bool]:
         """Expand the first state of the queue.  It may have a million steps, so yield after each batch."""

@@ -43,7 +43,7 @@ class Workers:
     """
 
     def __init__(self, space: StateSpace, memory: MemoryWatch, waiting: Callable[[], None]) -> None:
-        self._space, self._memory, self._waiting = space, memory, waiting
+        self._space, self.memory, self._waiting = space, memory, waiting
         self._functions: Sequence[Callable[[Any], Any]] = ()
         self._connections: dict[int, Connection] = {}
         self._log: ValueLog | None = None
@@ -76,7 +76,7 @@ class Workers:
 
     def pulse(self) -> None:
         """Call this during long work in any process.  Raises MemoryLimit and KeyboardInterrupt."""
-        self._memory.check()
+        self.memory.check()
         if not self._is_worker:
             self._waiting()
 
@@ -167,7 +167,7 @@ class Workers:
             signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGALRM})
             signal.setitimer(signal.ITIMER_REAL, _POLL_SECONDS, _POLL_SECONDS)
             METER.alarm, self._is_worker, instance = inf, True, self._space.instance
-            self._memory.yield_first()
+            self.memory.yield_first()
             while True:
                 number, chunks = marshal.loads(connection.recv_bytes())
                 self._log.catch_up()

@@ -153,7 +153,22 @@ class TermProperties:
         if is_builtin_of(term, ("[]_", "<<>>_")):
             return out | Reads(_NONE, self.reads(term.args[1]).now)
         definition = self.definition(term)
-        return out if definition is None else out | self.body_reads(definition)
+        if definition is None:
+            return out
+        out |= self.body_reads(definition)
+        if definition.recursive and self._primes_arguments(definition):
+            return Reads(out.now, out.now | out.after)
+        return out
+
+    def _primes_arguments(self, definition: Definition) -> bool:
+        """Whether a parameter or a LET name is primed below the definition.  It may be any variable."""
+        return any(term.free for term in self._primed_terms(definition))
+
+    def _primed_terms(self, definition: Definition) -> Iterator[Term]:
+        for body in reached([definition.body], self.definitions):
+            for term in subterms(body):
+                if is_builtin_of(term, ("'", "UNCHANGED", "[]_", "<<>>_")):
+                    yield term.args[-1]
 
     def body_reads(self, definition: Definition) -> Reads:
         """The variables that the body of a definition reads."""
@@ -165,14 +180,11 @@ class TermProperties:
 
     def _all_reads(self, definition: Definition) -> Reads:
         """Over-approximate a recursive operator's reads: all its variables, and the primed variables."""
-        now, after = set[Symbol](), set[Symbol]()
-        for body in reached([definition.body], self.definitions):
-            for t in subterms(body):
-                if isinstance(t, Apply) and t.op.kind is Kind.VARIABLE:
-                    now.add(t.op)
-                elif is_builtin_of(t, ("'", "UNCHANGED")):
-                    after.update(variables_in(t.args[0], self.definitions))
-        return Reads(frozenset(now), frozenset(after))
+        now = frozenset(variables_in(definition.body, self.definitions))
+        if self._primes_arguments(definition):
+            return Reads(now, now)
+        primed = self._primed_terms(definition)
+        return Reads(now, frozenset(v for term in primed for v in variables_in(term, self.definitions)))
 
     def constant(self, term: Term) -> bool:
         """Whether the term has the same value in all states."""
@@ -301,10 +313,15 @@ class TermProperties:
             if term.op.name == "UNION":
                 part = term.args[0]
                 if is_builtin(part, "{}"):
-                    return any(map(self.infinite, part.args))
+                    return self.lists_infinite_type(part)
                 return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
             return term.op.name in _LAZY
         return False
+
+    def lists_infinite_type(self, term: Term) -> bool:
+        """Whether the term is a list such as ``{[S -> Nat]}``.  Its UNION serves only to test membership."""
+        members = term.args if is_builtin(term, "{}") else ()
+        return any(is_builtin_of(member, ("[->]", "Seq")) and self.infinite(member) for member in members)
 
     def infinite(self, term: Term) -> bool:
         """Whether the value can be an infinite set."""
@@ -427,6 +444,8 @@ class TermProperties:
             return False
         if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE", "[]_", "<<>>_")):
             return strict(term.args[0])
+        if is_builtin(term, "EXCEPT"):  # outside the domain, the new value is not evaluated
+            return any(map(strict, term.args[:2]))
         if is_builtin(term, "IF"):
             test, *values = term.args
             return strict(test) or all(map(strict, values))

@@ -244,7 +244,7 @@ def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
     part = args[0]
     if isinstance(part, Bind) and part.binder is Binder.MAP and w.facts.lazy(part.body):
         return f"BigUnion(frozenset({comprehension(w, part, here, w.raw)}))"
-    if is_builtin(part, "{}") and any(map(w.facts.infinite, part.args)):
+    if is_builtin(part, "{}") and w.facts.lists_infinite_type(part):
         return f"BigUnion(frozenset([{', '.join(w.raw(member, here) for member in part.args)}]))"
     return f"union({w.value(part, here)})"
 
