@@ -83,3 +83,20 @@ def test_the_limit_also_ends_the_steps_of_a_single_state(folder) -> None:
     folder.module("Wide", body, "INIT Init NEXT Next INVARIANT Small CHECK_DEADLOCK FALSE")
     assert folder.verify("check Wide.tla --max-states 10") == 11 and "the first 2001 states" in folder.output
     assert folder.verify("check Wide.tla --max-states 20000") == 10
+
+
+def test_a_quiet_success_says_if_the_exploration_was_cut(folder) -> None:
+    folder.module("Counters", "Top == 150" + COUNTERS, "SPECIFICATION Spec INVARIANT Bounded")
+    assert folder.verify("infer Counters.tla -p Bounded --max-states 600 --quiet") == 0
+    assert "only the first 60" in folder.output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["inductive Late.tla", "infer Late.tla -p Counts"])
+def test_a_proof_does_not_shorten_the_search_for_a_failing_assert(folder, command: str) -> None:
+    body = r"""VARIABLE n
+Init == n = 1
+Next == Assert(n # 140000, "late") /\ n < 150000 /\ n' \in {2 * n, 2 * n + 1}
+Counts == n \in Nat"""
+    folder.module("Late", body, "INIT Init NEXT Next INVARIANT Counts CHECK_DEADLOCK FALSE")
+    assert folder.verify(command) == 10

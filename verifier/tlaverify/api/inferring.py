@@ -12,7 +12,6 @@ from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
 from tlaverify.search.answers.subject import Question
@@ -54,7 +53,7 @@ def infer(
     assume: Sequence[str] = (),
     hints: Sequence[str] = (),
     configuration: Path | None = None,
-    max_states: int = MAX_STATES,
+    max_states: int | None = None,
     job: Job | None = None,
 ) -> InferResult:
     """Explore the TLC model, and search for proofs of the invariants. No file is written.

@@ -76,9 +76,16 @@ class FoundProof:
 
     @property
     def is_refuted(self) -> bool:
-        """Whether the search has shown a fault: a counterexample, or contradictory hypotheses."""
+        """Whether the search has shown a fault: a counterexample, or contradictory hypotheses.
+
+        A refuted step of its own sketch does not count, because another proof may not need that step.
+        """
         is_contradictory = any(d.code == "contradictory" for d in self.diagnostics)
-        return is_contradictory or self.attempt.draft == _FALSE or any(self.attempt.open(self.step).values())
+        return (
+            is_contradictory
+            or self.attempt.draft == _FALSE
+            or bool(self.attempt.open(self.step).get(self.step))
+        )
 
     @property
     def text(self) -> str:

@@ -79,6 +79,10 @@ class InferFlags(ProofFlags):
         typer.Option("--verbose", "-v", help="Print lemmas, coverage, and the states that block a proof."),
     ] = False
     max_states: Annotated[
-        int,
-        typer.Option("--max-states", metavar="N", help="Explore this many states, then only random walks."),
-    ] = 1_000_000
+        int | None,
+        typer.Option(
+            "--max-states",
+            metavar="N",
+            help="Explore this many states, then use random walks (default: a million, within the budget).",
+        ),
+    ] = None

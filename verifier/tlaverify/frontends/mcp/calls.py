@@ -153,8 +153,10 @@ def _infer(
     module: Module, job: api.Job, folder: ServedFolder, properties: list[str], **rest: Any
 ) -> Document:
     from tlaverify.api.documents.infer import infer_document
+    from tlaverify.models.modelcheck.exploration import MAX_STATES
 
-    return infer_document(api.infer(module, *properties, max_states=folder.max_states, job=job, **rest))
+    limit = None if folder.max_states == MAX_STATES else folder.max_states  # the setting has no "unset"
+    return infer_document(api.infer(module, *properties, max_states=limit, job=job, **rest))
 
 
 def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:

@@ -46,7 +46,9 @@ def success_line(report: InferReport) -> str:
     proved = sum(a.status is Status.PROVED for a in selected)
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved for every size"
     assumed = _assumptions(report)
-    return f"{text}, under {plural(len(assumed), 'assumption')}" if assumed else text
+    text += f", under {plural(len(assumed), 'assumption')}" if assumed else ""
+    partial = [c for a in selected if (c := a.finding.coverage).states and not c.complete]
+    return f"{text}; only {partial[0].extent} were explored" if partial else text
 
 
 def _assumptions(report: InferReport) -> dict[Term, str]:

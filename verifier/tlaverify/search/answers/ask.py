@@ -64,6 +64,7 @@ class InvariantSearch:
 
     roots, proof_file, partial  as in ``run.InferOptions``.
     cache                       likewise.
+    with_switches               whether a large system may assume the model's Booleans from the start.
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
@@ -81,6 +82,7 @@ class InvariantSearch:
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
     partial: bool = False
     cache: SqliteCache | None = None
+    with_switches: bool = False
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -241,7 +243,7 @@ class InvariantSearch:
             return ()
         checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
         stated = tuple(model_assumptions(system, checked))
-        if is_large(system):
+        if self.with_switches and is_large(system):
             # A goal that needs a switch would start anew, and share no lemma.  The others' proofs drop it.
             stated += tuple(f for f in switches(system) if f not in system.assumed)
         system, additions = self._opened(stated)

@@ -7,6 +7,8 @@ from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.modelcheck.results import ASSERTIONS
+from tlaverify.search.answers.subject import Subject
 from tlaverify.search.engine.turns import seconds_spent
 
 _FIRST_STATES: Final = 500
@@ -63,3 +65,8 @@ class PacedExploration:
     def _is_unfinished(self) -> bool:
         checker = self._exploration.checker
         return checker is not None and checker.needs_states
+
+
+def has_assertions(subject: Subject) -> bool:
+    """Whether the model calls Assert.  No proof covers that check, so it needs the states."""
+    return ASSERTIONS in (*subject.checks, *(check for check, _ in subject.skipped))

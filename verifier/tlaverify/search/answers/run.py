@@ -49,7 +49,7 @@ from tlaverify.models.modelcheck.results import (
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.opening import open_exploration
-from tlaverify.search.answers.pacing import PacedExploration
+from tlaverify.search.answers.pacing import PacedExploration, has_assertions
 from tlaverify.search.answers.subject import Question, Subject, read_subject
 from tlaverify.search.engine.turns import (
     BudgetSpent,
@@ -121,8 +121,8 @@ class InferOptions:
 
     roots       the folders in which to find modules, after that of the specification.
     budget      multiplies the work that the searches may do; the prover has its own budget.
-    max_states  the number of states after which only random walks follow.  With the default, the budget may
-                end the exploration sooner.
+    max_states  the number of states after which only random walks follow.  None: a million, or fewer
+                if the budget ends first.
     prove       whether to search for proofs, or only to explore the model.
     partial     whether an attempt that fails gets the text of its unfinished proof.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
@@ -132,7 +132,7 @@ class InferOptions:
 
     roots: tuple[Path, ...] = ()
     budget: float = 1.0
-    max_states: int = MAX_STATES
+    max_states: int | None = None
     proof_file: Path | None = None
     prove: bool = True
     partial: bool = False
@@ -186,6 +186,7 @@ class _Session:
         self._question, self._subject, self._workspace = question, subject, workspace
         self._prover, self._options, self._listener = prover, options, listener
         self._checks = subject.checks or ((EVALUATION,) if subject.system.variables else ())
+        self._max_states = MAX_STATES if options.max_states is None else options.max_states
         self._exploration: Exploration | None = None
         self._unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
         """The finding of every check as long as there is no exploration."""
@@ -236,7 +237,7 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        self._explore(self._options.max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
+        self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
         self._narrow([check for check in invariants if self._is_open(check)])
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
@@ -250,9 +251,10 @@ class _Session:
     def _finish_exploration(self, exploration: Exploration, spent: float) -> None:
         """Explore for the checks that no proof covers, with what the searches have left of the budget."""
         options, paced = self._options, self._paced
-        limit = options.max_states
-        if limit == MAX_STATES and options.prove:
-            uncovered = (c for c in self._checks if c not in self._proofs or self._proofs[c].gap)
+        limit = self._max_states
+        if options.max_states is None and options.prove:
+            uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
+            uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
             if any(self._finding(check).status is not Status.VIOLATED for check in uncovered):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
             limit = paced.limit
@@ -291,7 +293,7 @@ class _Session:
     @cached_property
     def _paced(self) -> PacedExploration:
         assert self._exploration is not None
-        return PacedExploration(self._exploration, self._options.max_states, parallel=not self._options.prove)
+        return PacedExploration(self._exploration, self._max_states, parallel=not self._options.prove)
 
     def _explore(self, states: int, seconds: float) -> None:
         if self._exploration is not None:
@@ -332,6 +334,7 @@ class _Session:
             explored=self._explored_states,
             partial=options.partial,
             cache=options.cache,
+            with_switches=not self._question.assumed,
         )
 
     def _explored_states(self) -> list[dict[Symbol, Value]] | None:
@@ -353,7 +356,7 @@ class _Session:
             self._explore(first_states, _FIRST_SECONDS)
             pause(Cost.WRITTEN)  # proofs without lemmas go first
             while scheduler.searching and self._exploration is not None:
-                if not self._paced.step(self._options.max_states, _EAGER_SECONDS):
+                if not self._paced.step(self._max_states, _EAGER_SECONDS):
                     break
 
         def rank(seconds: float) -> float:
@@ -514,7 +517,7 @@ class _Session:
         ):
             return
         self._listener.status("exploring small instances")
-        limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)
+        limit = min(int(_SMALL_STATES * self._options.budget), self._max_states)
         finding = check_small_instances(self._search.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
         if self._subject.model is None:
             self._small[check] = finding

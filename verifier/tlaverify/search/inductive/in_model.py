@@ -14,7 +14,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.opening import open_exploration
-from tlaverify.search.answers.pacing import PacedExploration
+from tlaverify.search.answers.pacing import PacedExploration, has_assertions
 from tlaverify.search.inductive.table import ModelOutcome
 
 _BRIEF_SECONDS: Final = 0.5
@@ -52,7 +52,8 @@ def check_in_model(
         return ModelOutcome()
     proofs = {} if assumptions is None else {c: exploration.proof(c, assumptions) for c in checks}
     notes: tuple[Diagnostic, ...] = ()
-    if max_states is None and proofs and not any(proof.gap for proof in proofs.values()):
+    is_covered = proofs and not any(proof.gap for proof in proofs.values())
+    if max_states is None and is_covered and not has_assertions(search.subject):
         paced = PacedExploration(exploration, MAX_STATES)
         paced.explore(MAX_STATES, _BRIEF_SECONDS)
         max_states, notes = paced.limit, paced.notes()

@@ -19,6 +19,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Final, NamedTuple
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
@@ -176,10 +177,16 @@ class CellProofBuilder(ProofBuilder):
         self.theorems.add(f"{self._name}!{name}")
         return ModuleUnit("THEOREM", name, statement, proof)
 
+    @cached_property
+    def _printed_names(self) -> set[str]:
+        """The names in the statements of the steps.  A theorem must not take that of a bound variable."""
+        formulas = (self._system.init, self._candidate.formula, *(a.closed for a in self._system.actions))
+        return {name for formula in formulas for name in re.findall(r"\w+", self._line(formula))}
+
     def _column(self, key: CellKey) -> ModuleUnit:
-        word = re.sub(r"\W", "_", self._columns[key.column].name)
-        taken = {*self.taken, *(theorem.partition("!")[2] for theorem in self.theorems)}
-        name = unused_name(f"{word[0].upper()}{word[1:]}Step", taken) if key.column else self.initiation
+        word = re.sub(r"[\W_]", "", self._columns[key.column].name)
+        taken = {*self.taken, *self._printed_names, *(theorem.partition("!")[2] for theorem in self.theorems)}
+        name = unused_name(f"{word[:1].upper()}{word[1:]}Step", taken) if key.column else self.initiation
         self.steps[key] = f"{self._name}!{name}"
         return self._own(name, self.statement(key, ()), self._cell(key))
 

@@ -95,9 +95,9 @@ def switches(system: TransitionSystem) -> list[Term]:
 
 
 def orders(system: TransitionSystem, goals: Term) -> list[Term]:
-    """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout = Lease``."""
+    """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout <= Lease``."""
     ascending = sorted(_numbers(system, goals).items(), key=lambda item: item[1])
-    return [builtin("<" if a < b else "=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
+    return [builtin("<" if a < b else "<=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
 
 
 def numeric_values(system: TransitionSystem, goals: Term) -> list[Term]:

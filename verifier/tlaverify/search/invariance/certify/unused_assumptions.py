@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Kind, Term, conjunction
+from tlaverify.kernel.term import Kind, Term, conjunction, is_builtin
 from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.invariance.certify.check import QUICK, Checked, ProofChecker
 from tlaverify.solvers.minimal import minimal
@@ -37,6 +37,8 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
         for f in formulas
         if all(s.kind is not Kind.CONSTANT or s in mentioned for s in symbols_in(f, system.definitions))
     ]
+    # The work may not suffice to test all.  Switches and bounds exclude cases that the user cares about.
+    relevant.sort(key=lambda f: (not is_builtin(f, "="), not is_builtin(f, "<")))
     earlier = {c.name: c.earlier for c in plan.invariant.conjuncts if c.earlier}
     kept = [f for f in formulas if any(f in proof.assumptions for proof in earlier.values())]
     pairs = zip(checked.obligations, checked.results, strict=True)
