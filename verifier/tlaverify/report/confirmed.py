@@ -55,11 +55,16 @@ def count_confirmed(obligations: Iterable[CheckedObligation]) -> ConfirmedProofs
 
 def confirmation_lines(obligations: Iterable[CheckedObligation]) -> Iterator[str]:
     """The figures as text, with a line for each unconfirmed proof and the reason."""
+    obligations = list(obligations)
     figures = count_confirmed(obligations)
     if figures is None:
         return
     for name, why in figures.unconfirmed.items():
         yield f"{name} is not confirmed by {why}"
+    if checker := max(o.confirmation.checker for o in obligations if o.confirmation):
+        agreed = figures.by_solver.get(checker, 0)
+        yield f"{checker} agrees with {agreed} of {plural(figures.proofs, 'proved obligation')}"
+        return
     alike = f", {figures.without_other} have no other" if figures.without_other else ""
     yield (
         f"of {figures.proofs} proofs, {_format_counts(figures.by_solver)} are confirmed by another solver "
@@ -91,4 +96,4 @@ def _format_counts(by: dict[str, int]) -> str:
 
 def _missing(confirmation: Confirmation) -> str:
     has = {"solver": confirmation.solver, "encoding": confirmation.encoding or confirmation.alike}
-    return f"another {' or '.join(what for what, by in has.items() if not by)}"
+    return confirmation.checker or f"another {' or '.join(what for what, by in has.items() if not by)}"

@@ -6,7 +6,7 @@ changes: a failure of the second proof does not contradict the first.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
@@ -17,7 +17,7 @@ from tlaverify.solvers.schedule.result import Confirmation, Result
 
 if TYPE_CHECKING:
     from tlaverify.check.session.results import Run, TheoremRun
-    from tlaverify.kernel.sequent import Obligation
+    from tlaverify.kernel.sequent import Obligation, Place
     from tlaverify.solvers.schedule.cache import Cache
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
@@ -158,7 +158,11 @@ def confirmed_run(
         found = confirm(proved, options, pool, cache)
     except KeyboardInterrupt:
         return replace(run, interrupted=True)
-    confirmations = {(r.id, r.place): c for (_, r), c in zip(proved, found, strict=True)}
+    return with_confirmations(run, {(r.id, r.place): c for (_, r), c in zip(proved, found, strict=True)})
+
+
+def with_confirmations(run: Run, confirmations: Mapping[tuple[str, Place], Confirmation]) -> Run:
+    """Attach the confirmations, by id and place.  A proved result without one counts as unconfirmed."""
 
     def theorem(one: TheoremRun) -> TheoremRun:
         results = (

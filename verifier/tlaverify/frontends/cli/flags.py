@@ -142,6 +142,12 @@ class RunFlags(ConfirmFlags):
             help="Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
         ),
     ] = None
+    confirm_tlapm: Annotated[
+        bool,
+        typer.Option(
+            "--confirm-tlapm", help="Or --confirm tlapm: ask tlapm whether it agrees with each step."
+        ),
+    ] = False
     require_confirmed: Annotated[
         bool | None,
         typer.Option("--require-confirmed", help="With --confirm: exit with 11 if a proof is not confirmed."),

@@ -41,7 +41,8 @@ COMMANDS: Final = {
 _OPTIONS: Final = {
     "Output options": ("quiet", "verbose", "json", "output_format", "reports", "no_color"),
     "Solver options": (
-        "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "require_confirmed",
+        "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "confirm_tlapm",
+        "require_confirmed",
     ),
     "Cache options": ("cache_dir", "no_cache", "no_hints", "recheck", "trust_cache"),
 }  # fmt: skip

@@ -27,7 +27,7 @@ from tlaverify.frontends.cli.advice import Advice
 from tlaverify.frontends.cli.check_models import CheckedModels, check_models
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console, make_console
-from tlaverify.frontends.cli.flags import Flags
+from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.last_run import keep_record, transcript_of
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
@@ -67,6 +67,11 @@ def prove(
     """
     started = time.perf_counter()
     wanted = formats_of(reports)
+    if with_tlapm := isinstance(flags, RunFlags) and flags.confirm_tlapm:
+        from tlaverify.check.session.tlapm import find_tlapm
+
+        find_tlapm()
+    confirms = settings.confirm or with_tlapm
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     if not with_remarks:
         console.limit_remarks()
@@ -83,13 +88,17 @@ def prove(
 
         advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *(proofs or ())))
         readers = settings.output_format in ("text", "json")
-        plain = readers and known is None and not (settings.confirm or settings.fail_fast)
+        plain = readers and known is None and not (confirms or settings.fail_fast)
         unchanged = advice.unchanged(opened) if plain and proofs is not None else None
-        project = unchanged or opened(_make_finder(None if settings.confirm else caches, pool))
+        project = unchanged or opened(_make_finder(None if confirms else caches, pool))
         project = _accept_selectors(project, with_models)
         project = _with_selection_errors(project, flags.keywords, only, files, unmatched)
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool=pool)
+        if with_tlapm and not run.interrupted:
+            from tlaverify.check.session.tlapm import confirmed_by_tlapm
+
+            run = confirmed_by_tlapm(run, project, options)
         project = replace(project, diagnostics=run.diagnostics)
         hints = advice.lines(run, project, options, pool) if readers and proofs is not None else []
         if readers and not (

@@ -30,7 +30,7 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str]) -> int:
-    arguments = _with_default_file(_with_current_flags(arguments))
+    arguments = _with_default_file(_with_checker(_with_current_flags(arguments)))
     code = run_quickly(arguments)
     if code is not None:
         return code
@@ -59,6 +59,17 @@ def _with_current_flags(arguments: Sequence[str]) -> Sequence[str]:
     for old in dict.fromkeys(flag for flag, _, _ in words if flag in renamed):
         print(f"note: {old} is now called {renamed[old]}", file=sys.stderr)
     return [renamed.get(flag, flag) + equals + value for flag, equals, value in words]
+
+
+def _with_checker(arguments: Sequence[str]) -> Sequence[str]:
+    """``--confirm`` may have the value ``tlapm``, which typer cannot express."""
+    words: list[str] = []
+    for word in arguments:
+        if word == "tlapm" and words[-1:] == ["--confirm"]:
+            words[-1] = "--confirm-tlapm"
+        else:
+            words.append("--confirm-tlapm" if word == "--confirm=tlapm" else word)
+    return words
 
 
 def _with_default_file(arguments: Sequence[str]) -> Sequence[str]:

@@ -60,6 +60,7 @@ class Confirmation:
     alike      all encodings produce the same text, so that there is no other to try.
     reason     why there is no second solver, or no second encoding although the texts differ; else empty.
     disagrees  set if two solvers give contradictory answers to one query; normally empty.
+    checker    another proof checker that was asked.  If it agrees, it is the solver and the encoding.
     """
 
     solver: str = ""
@@ -67,6 +68,7 @@ class Confirmation:
     alike: bool = False
     reason: str = ""
     disagrees: str = ""
+    checker: str = ""
 
 
 @dataclass(frozen=True, slots=True)
