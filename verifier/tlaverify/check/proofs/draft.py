@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias
 
+from tlaverify.check.proofs.wrap import WIDTH, wrapped
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
 
@@ -42,6 +43,7 @@ class DraftStep:
     given      which of the optional premises the statement assumes.
     formula    the statement, where a strategy may write it in other words.
     statement  its lines; all but the first are indented relative to the start of the statement.
+    comment    is printed on the line above.
     """
 
     label: str
@@ -49,6 +51,7 @@ class DraftStep:
     proof: Draft | None = None
     given: tuple[Term, ...] = field(default=(), compare=False)
     formula: Term | None = field(default=None, compare=False)
+    comment: str = field(default="", compare=False)
 
     @property
     def is_proved(self) -> bool:
@@ -77,7 +80,9 @@ def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
     out: list[str] = []
     for step in draft.steps:
         head = f"{pad}<{level}>{step.label}{'' if step.label else ' '}{'. ' if step.label else ''}"
-        first, *rest = step.statement.split("\n")
+        first, *rest = wrapped(step.statement, WIDTH - len(head))
+        if step.comment:
+            out.append(rf"{pad}\* {step.comment}")
         out.append(head + first)
         out.extend((" " * len(head) + line).rstrip() for line in rest)
         if step.proof is not None:
@@ -105,10 +110,13 @@ def _wrap_names(head: str, names: tuple[str, ...], width: int, pad: str = "") ->
     out = [pad + head]
     for number, name in enumerate(names):
         word = name + ("," if number + 1 < len(names) else "")
-        if len(out[-1]) + len(word) > width and out[-1].strip() != head.strip():
+        first, *rest = wrapped(word, width - len(head))
+        if (rest or len(out[-1]) + len(word) > width) and out[-1].strip() != head.strip():
             out[-1] = out[-1].rstrip()
             out.append(pad + " " * len(head))
-        out[-1] += word + " "
+        out[-1] += first
+        out += (pad + " " * len(head) + line for line in rest)
+        out[-1] += " "
     out[-1] = out[-1].rstrip()
     return out
 

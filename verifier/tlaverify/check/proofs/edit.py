@@ -1,4 +1,4 @@
-"""Edit the text of a module in place.  No edit loses a comment or misaligns a bulleted list."""
+"""Edit the text of a module in place.  No edit loses a person's comment or misaligns a bulleted list."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ from functools import cached_property
 from itertools import accumulate
 from typing import Final
 
+from tlaverify.check.proofs.comments import is_generated_comment
 from tlaverify.check.proofs.draft import Draft, StepsProof, lines
+from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.deep import deeply
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.recover import parse_readable
@@ -18,7 +20,6 @@ from tlaverify.language.syntax.walk import nodes
 
 _TOKEN: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?P<line>\\\*[^\n]*)|(?P<block>\(\*)')
 _EDGE: Final = re.compile(r"\(\*|\*\)")
-_WIDTH: Final = 100
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -60,10 +61,14 @@ class ModuleEditor:
                 found.append((token.start(), at))
         return found
 
+    @cached_property
+    def _personal(self) -> list[tuple[int, int]]:
+        return [(a, b) for a, b in self._comments if not is_generated_comment(self.text[a:b])]
+
     @property
     def comments(self) -> list[str]:
-        """All comments, in the order of the text."""
-        return [self.text[start:end] for start, end in self._comments]
+        """All comments but the generated ones, in the order of the text."""
+        return [self.text[start:end] for start, end in self._personal]
 
     @cached_property
     def code(self) -> str:
@@ -81,6 +86,12 @@ class ModuleEditor:
     def start(self, node: ast.Node) -> int:
         return self.offset(node.span.line, node.span.column)
 
+    def start_with_comment(self, node: ast.Node) -> int:
+        """The offset of the generated comment that introduces a step or a unit; without one, its start."""
+        at = self.start(node)
+        above = ((a, b) for a, b in self._comments if b <= at and self.text[b:at].strip(" ") == "\n")
+        return next((a for a, b in above if is_generated_comment(self.text[a:b])), at)
+
     def end(self, node: ast.Node) -> int:
         """The offset after the node's last token."""
         start = self.start(node)
@@ -96,7 +107,7 @@ class ModuleEditor:
         """Replace a range.  Its comments move in front of the new text; lines that become empty go."""
         line = self.text.rfind("\n", 0, start) + 1
         pad = " " * (start - line)
-        kept = "".join(f"{self.text[a:b]}\n{pad}" for a, b in self._comments if start <= a < end)
+        kept = "".join(f"{self.text[a:b]}\n{pad}" for a, b in self._personal if start <= a < end)
         stop = self._line_end(end)
         if text or self.text[line:start].strip() or self.text[end:stop].strip():
             return Edit(start, end, kept + text)
@@ -104,7 +115,7 @@ class ModuleEditor:
 
     def remove(self, node: ast.Node) -> Edit:
         """Remove a step or a unit. If it stood between two blank lines, remove one of them, too."""
-        edit = self.replace(self.start(node), self.end(node))
+        edit = self.replace(self.start_with_comment(node), self.end(node))
         spare = self.text.endswith("\n\n", 0, edit.start) and self.text.startswith("\n", edit.end)
         return Edit(edit.start, edit.end + spare, edit.text)
 
@@ -187,7 +198,7 @@ class ModuleEditor:
             return Edit(self.end(node), self.end(node), f"\n{text}")
         start, end = self.start(node.proof), self.end(node.proof)
         pad = " " * (len(text) - len(text.lstrip()))
-        kept = "".join(f"\n{pad}{self.text[a:b]}" for a, b in self._comments if start <= a < end)
+        kept = "".join(f"\n{pad}{self.text[a:b]}" for a, b in self._personal if start <= a < end)
         return Edit(len(self.text[:start].rstrip()), end, f"{kept}\n{text}")
 
     def apply(self, edits: Iterable[Edit]) -> str:
@@ -224,7 +235,7 @@ class ModuleEditor:
 
     def _append(self, items: Sequence[ast.Node], text: str) -> Edit:
         last = items[-1]
-        wrap = last.span.end_column + len(text) + 1 > _WIDTH
+        wrap = last.span.end_column + len(text) + 1 > WIDTH
         gap = "\n" + " " * (items[0].span.column - 1) if wrap else " "
         return Edit(self.end(last), self.end(last), f",{gap}{text}")
 

@@ -18,7 +18,7 @@ _STEP_NAME: Final = re.compile(r"<(\d+)>(\w+)\Z")
 
 
 def as_one_proof(module: ProofModule) -> StepsProof:
-    """The module's units as steps. Each of its ASSUMEs must repeat an assumption that is in scope."""
+    """The module's units as steps. It must have no ASSUME."""
     steps: list[DraftStep] = []
     labels: dict[str, str] = {}
     for unit in module.units:
@@ -28,10 +28,9 @@ def as_one_proof(module: ProofModule) -> StepsProof:
             steps.append(
                 DraftStep("", f"{unit.name} == {body}" if is_instance else f"DEFINE {unit.name} ==\n  {body}")
             )
-            steps += [] if is_instance else [DraftStep("", f"HIDE DEF {unit.name}")]
+            steps += [] if is_instance else [DraftStep("", f"HIDE DEF {unit.identifier}")]
             continue
-        cited = ByProof((unit.statement.replace("\n", "\n     "),)) if unit.keyword == "ASSUME" else OBVIOUS
-        proof = cited if unit.proof is None else _deeper(unit.proof, labels)
+        proof = _deeper(unit.proof or OBVIOUS, labels)
         last = unit is module.units[-1]
         steps.append(
             DraftStep("" if last else str(len(labels) + 1), "QED" if last else unit.statement, proof)

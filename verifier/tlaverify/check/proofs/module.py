@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from textwrap import indent
-from typing import Final
+from textwrap import wrap
 
 from tlaverify.check.proofs.draft import Draft, lines
-
-WIDTH: Final = 100
+from tlaverify.check.proofs.wrap import WIDTH, wrapped
 
 
 @dataclass(frozen=True, slots=True)
 class ModuleUnit:
-    """``keyword name == statement``: a definition if ``keyword`` is empty, else an ASSUME or a THEOREM.
+    """``keyword name == statement``: a definition if ``keyword`` is empty, else an ASSUME or a theorem.
 
     statement  TLA+ text whose lines are indented relative to its first column.
     comment    is printed on the line above.
+    title      a name that says more, for the module that people read.
     """
 
     keyword: str
@@ -24,13 +23,20 @@ class ModuleUnit:
     statement: str
     proof: Draft | None = None
     comment: str = ""
+    title: str = ""
+
+    @property
+    def identifier(self) -> str:
+        """The name without its parameters."""
+        return self.name.partition("(")[0]
 
     def text(self) -> str:
         head = f"{self.keyword} {self.name} ==".lstrip()
-        inline = self.proof is not None and "\n" not in self.statement
-        body = f" {self.statement}" if inline else "\n" + indent(self.statement, "  ")
-        proof = [] if self.proof is None else lines(self.proof)
-        return "\n".join([*([rf"\* {self.comment}"] if self.comment else []), head + body, *proof])
+        body = [f"{head} {self.statement}"]
+        if not self.keyword or "\n" in self.statement or len(body[0]) > WIDTH:
+            body = [head, *(f"  {line}" for line in wrapped(self.statement, WIDTH - 2))]
+        comment = (rf"\* {line}" for line in wrap(self.comment, WIDTH - 3))
+        return "\n".join([*comment, *body, *([] if self.proof is None else lines(self.proof))])
 
 
 @dataclass(frozen=True, slots=True)

@@ -52,7 +52,7 @@ def write_proofs(
     place, and gets the theorems that it lacks.  An interrupted run replaces no module.
     """
     from tlaverify.check.proofs.recipe import Recipe
-    from tlaverify.search.repair.generate import checked_module
+    from tlaverify.search.repair.generate import checked_module, found_proofs
     from tlaverify.search.repair.workbench import Workbench
 
     proofs = proofs_of(report)
@@ -72,12 +72,11 @@ def write_proofs(
     if report.question.properties and _has_other_theorems(file, proofs):
         return _update(report, file, roots, prover, settings, console=console)
     bench = Workbench(file, roots, Workspace(), prover, status=console.status)
-    for answer in report.answers:
-        if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
-            bench.learn(checked.obligations, checked.results)
     failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
     unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)} - proofs.keys()
-    text = checked_module(bench, proofs, Recipe(_command(report, file), frozenset(unproved)))
+    text = checked_module(
+        bench, [*found_proofs(report).values()], Recipe(_command(report, file), frozenset(unproved))
+    )
     console.status()
     if text is None:
         console.text(f"{file} is not written, because the proofs fail in one module; --property selects one")
@@ -118,13 +117,14 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
+    from tlaverify.search.repair.generate import found_proofs, text_of
     from tlaverify.search.repair.run import Repairer, RepairOptions
 
     before = file.read_bytes()
     options = RepairOptions(
         assumed=report.question.assumed,
         digests=definition_digests(settings.ledger_folder),
-        proofs=proofs_of(report),
+        proofs={name: text_of(p, Workspace(), prover) for name, p in found_proofs(report).items()},
         max_states=0,
         skipped=settings.skip_models,
     )

@@ -215,6 +215,7 @@ class PropertySearch:
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
         self.progress("deriving the property from its premises")
+        model = self.invariants.subject.model
         plan, checked = check_property(
             PropertyPlan(
                 self._formula,
@@ -223,11 +224,12 @@ class PropertySearch:
                 variables=(*reducer.variables.names,),
                 assumed=assumed,
                 exact=exact,
+                origin=model.name if model else "",
             ),
             self.invariants.checker,
         )
-        model, stated = self.invariants.subject.model, list(problem.assumptions(unused))
-        stated += [(model.name if model else "", f) for f in plan.assumed if all(f != g for _, g in stated)]
+        stated = list(problem.assumptions(unused))
+        stated += [(plan.origin, f) for f in plan.assumed if all(f != g for _, g in stated)]
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
         attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
         if checked.unproved:

@@ -163,7 +163,10 @@ class CellChecker:
         self._on_ask()
         open_ = (result_for(own[-1], Unknown("")),)
         found = complete_proof(
-            Checked(proof.builder.plan, proof.text, proof.snapshot, {}, results=open_), self._checker.prover
+            Checked(
+                proof.builder.plan, proof.builder.module(), proof.text, proof.snapshot, {}, results=open_
+            ),
+            self._checker.prover,
         )
         if not found:
             self._memory.add_failure("proof search", own[-1], "no proof")

@@ -124,7 +124,7 @@ class CellProofBuilder(ProofBuilder):
         if key.conjunct == WHOLE:
             return self.statement(CellKey(self.whole, key.column), [self.whole])
         if column.kind == "init":
-            return f"{self._operand(self._system.init)} => {key.conjunct}"
+            return f"{self.operand(self._system.init)} => {key.conjunct}"
         return " /\\ ".join([*premises, self._step(key.column)]) + f" => {key.conjunct}'"
 
     def _claim(self, key: CellKey) -> str:
@@ -135,12 +135,12 @@ class CellProofBuilder(ProofBuilder):
 
     def _step(self, column: int) -> str:
         if (action := self._columns[column].action) is None:
-            return f"UNCHANGED {self._operand(self._system.subscript)}"
-        return self._operand(action.closed)
+            return f"UNCHANGED {self.operand(self._system.subscript)}"
+        return self.operand(action.closed)
 
     def _theorems(self) -> Iterator[ModuleUnit]:
         whole, system = self.whole, self._system
-        step = f"[{self._operand(system.next)}]_{self._operand(system.subscript)}"
+        step = f"[{self.operand(system.next)}]_{self.operand(system.subscript)}"
         plain = [self._column(key) for key in sorted(self._cells) if key.conjunct == WHOLE and key.column]
         yield from plain
         has_cells = len(plain) < len(self._columns) - 1
@@ -161,7 +161,7 @@ class CellProofBuilder(ProofBuilder):
         definitions += self.called(self._above_actions()) if plain else ()
         parts = ByProof(tuple(part.name for part in (*plain, *preserved)), tuple(definitions))
         yield self._own(self.consecution, f"{whole} /\\ {step} => {whole}'", parts)
-        goal = self._operand(self._candidate.formula)
+        goal = self.operand(self._candidate.formula)
         names = (c.name for c in self._conjuncts.values() if not c.defined)
         split = self._own(
             unused_name("Equivalent", self.taken),

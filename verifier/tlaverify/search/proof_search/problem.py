@@ -8,13 +8,15 @@ from itertools import count
 from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
+from tlaverify.check.proofs.spelling import Spelling
 from tlaverify.explain.citations.missing import definitions_around, with_additions
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
-from tlaverify.language.semantics.printing import Writer, called, show
+from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
+from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable
@@ -157,7 +159,18 @@ class Subgoal:
         """A step of a proof of this leaf; ``keyword`` is CASE or SUFFICES."""
         head = f"{keyword} " if keyword else ""
         text = Writer(self.obligation.names).statement(statement, len(head))
+        if isinstance(statement, Term) and self.obligation.level is Level.TEMPORAL:
+            text = self._respelled(statement) or text
         return DraftStep(str(label), head + text, proof)
+
+    def _respelled(self, formula: Term) -> str:
+        """The formula with the user's text for its atoms, as tlapm needs it; empty if nothing differs."""
+        unit, write = self.theorem.unit, Writer(self.obligation.names, ONE_LINE).formula
+        if not isinstance(unit, TheoremUnit):
+            return ""
+        claim = unit.opened if isinstance(unit.opened, Term) else unit.opened.goal
+        text = Spelling(unit.before, [claim], [unit]).line(formula, write, self.taken)
+        return "" if text == write(formula) else text
 
     def define(self, head: str, value: Term) -> DraftStep:
         """``DEFINE head == value``."""

@@ -71,15 +71,13 @@ def prove_as_theorem(
 
     def module(plan: ProofPlan, proof: Draft) -> ProofModule:
         builder = ProofBuilder(plan, checker.path.stem)
-        base, writer = builder.module(), ProofWriter(builder, (), ())
+        base, writer = builder.module(), ProofWriter(builder, formula)
         claim = ModuleUnit(
             "THEOREM", writer.name("Holds"), f"{builder.specification} => {writer.operand(formula)}", proof
         )
         has_naturals = problem.system.module.scope.lookup("Nat") is not None
         rules = ["NaturalsInduction"] if has_naturals else []
-        return ProofModule(
-            base.name, (*base.extends, *rules), (*(u for u in base.units if u.keyword == "ASSUME"), claim)
-        )
+        return ProofModule(base.name, (*base.extends, *rules), (*builder.assumptions(), claim))
 
     plan = ProofPlan(problem, invariant_of(problem))
     first = replace(checker, effort=QUICK, first_pass=True).check(plan, module(plan, OBVIOUS))
@@ -88,7 +86,7 @@ def prove_as_theorem(
     (proof,) = proofs.values()
     cited = {fact for _, leaf in leaves(proof, "") if isinstance(leaf, ByProof) for fact in leaf.facts}
     whole = module(plan, proof)
-    units = tuple(u for u in whole.units if u.keyword != "ASSUME" or u.name in cited)
+    units = tuple(u for u in whole.units if u is whole.units[-1] or u.name in cited)
     checked = checker.check(plan, replace(whole, units=units))
     assert checked.module.program is not None
     assumed = {a.statement for a in checked.module.program.main.assumes}

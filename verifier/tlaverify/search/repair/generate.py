@@ -3,25 +3,28 @@
 from __future__ import annotations
 
 import re
-import shlex
 import textwrap
 from collections import Counter
-from collections.abc import Iterable, Mapping, Set
+from collections.abc import Iterable, Sequence, Set
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.check.proofs.edit import Edit, ModuleEditor
-from tlaverify.check.proofs.module import WIDTH
-from tlaverify.check.proofs.recipe import GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
+from tlaverify.check.proofs.edit import Edit
+from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
+from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture, mismatch
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
+from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.merge import has_steps_for_conjuncts, with_theorem, with_units
-from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import inductions, name_of, named_units, names_in, renaming, substeps
+from tlaverify.search.repair.merge import with_theorem, with_units
+from tlaverify.search.repair.polish.found import FoundProof
+from tlaverify.search.repair.polish.run import polished, proves_all
+from tlaverify.search.repair.statements import inductions, name_of, names_in, substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MIN_STEPS_FOR_USE: Final = 3
@@ -34,42 +37,38 @@ def theorem_name(check: str) -> str:
     return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
 
 
-def checked_module(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> str | None:
-    """One module from the modules that prove single checks; ``proofs`` has their texts by the checks' names.
+def found_proofs(report: InferReport) -> dict[str, FoundProof]:
+    """The proof of each proved check, by the check's name."""
+    proved = (a for a in report.answers if a.attempt is not None and a.attempt.proved)
+    return {a.check.name: FoundProof.of(theorem_name(a.check.name), a, report.subject.system) for a in proved}
+
+
+def checked_module(bench: Workbench, proofs: Sequence[FoundProof], recipe: Recipe) -> str | None:
+    """One module from the proofs of single checks.
 
     Returns None unless the result is fully proved, has a theorem for each check, and adds no assumption.
     """
-    version, found = _joined(bench, proofs, recipe), [bench.read(text) for text in proofs.values()]
-    if not version.readable or version.errors or bench.failures(version):
-        return None
-    own, *given = ({digest(a.statement, v.module) for a in v.module.assumes} for v in (version, *found))
-    same = own <= set().union(*given) and all(has_theorem_of(version, proof) for proof in found)
-    return version.text if same else None
+    version = polished(bench, proofs, lambda plain: _with_actions_listed_once(bench, plain))
+    if version is None:  # keep the steps exactly as the searches have proved them
+        version = bench.read(proofs[0].checked.text)
+        for proof in proofs[1:]:
+            version = (
+                bench.read(with_units(version, proof.checked.text, proof.theorem))
+                if version.readable
+                else version
+            )
+    line = version.editor.offset(2)
+    version = bench.edited(version, [Edit(line, line, f"{recipe.comment()}\n")])
+    version = _noted(bench, version, UNPROVED, sorted(recipe.unproved))
+    version = _noted(bench, version, THEOREMS, _theorem_names(version))
+    return version.text if proves_all(bench, version, proofs) else None
 
 
-def _joined(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> Version:
-    (first, text), *others = sorted(proofs.items(), key=lambda pair: _rank_as_base(pair[1]))
-    editor = ModuleEditor(text)
-    last, line = editor.tree.units[-1], editor.offset(editor.tree.span.line + 1)
-    command = " ".join(shlex.join(recipe.words).split("\n"))
-    edits = [Edit(line, line, f"{GENERATED}{command}\n")]
-    if "--property" not in recipe.words or others:
-        assert isinstance(last, ast.Theorem) and last.name is not None
-        wanted = theorem_name(first)
-        taken = bench.read(text).module.scope.lookup(wanted) is not None
-        edits += () if taken else renaming(editor, {last.name: wanted})
-    version = bench.read(editor.apply(edits))
-    for check, proof in others:
-        version = _with_theorem(bench, version, theorem_name(check), proof)
-    version = _noted(bench, _with_actions_listed_once(bench, version), UNPROVED, sorted(recipe.unproved))
-    return _noted(bench, version, THEOREMS, _theorem_names(version))
-
-
-def _rank_as_base(text: str) -> tuple[bool, int]:
-    """The module starts from a proof whose invariant the others can share, and which has most lemmas."""
-    tree = ModuleEditor(text).tree
-    plain = any(map(has_steps_for_conjuncts, inductions(tree))) and "Always" not in named_units(tree)
-    return not plain, -len(text)
+def text_of(proof: FoundProof, workspace: Workspace, prover: Prover) -> str:
+    """A module with just this proof, from which a repair can take lemmas and steps."""
+    module = proof.checked.module
+    version = polished(Workbench(module.path, module.roots, workspace, prover), [proof])
+    return (version or proof.checked).text
 
 
 def _theorem_names(version: Version) -> list[str]:
@@ -107,7 +106,7 @@ def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
             rest = tuple(editor.source(d) for d in proof.defs if name_of(d) not in actions)
             edits.append(editor.prove(step, ByProof(tuple(map(editor.source, proof.facts)), rest)))
     shorter = bench.edited(version, edits) if edits else version
-    return shorter if shorter.succeeds(version) and not bench.failures(shorter) else version
+    return shorter if shorter.succeeds(version) else version
 
 
 def _is_action(version: Version, name: str) -> bool:
@@ -153,4 +152,6 @@ def _noted(bench: Workbench, version: Version, mark: str, names: Iterable[str]) 
         return version
     lines = textwrap.wrap(new, WIDTH, initial_indent=mark, subsequent_indent=mark, break_long_words=False)
     at = version.text.index("\n", version.text.index(f"\n{GENERATED}") + 1)
+    while version.text.startswith(CONTINUED, at - 2):
+        at = version.text.index("\n", at + 1)
     return bench.edited(version, [Edit(at, at, "".join(f"\n{line}" for line in lines))])

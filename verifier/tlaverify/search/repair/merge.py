@@ -98,7 +98,8 @@ class Donor:
         return [unit for name, unit in self.new.items() if name in used]
 
     def text_of(self, units: Iterable[NamedUnit]) -> str:
-        return "\n\n".join(map(self.editor.source, units))
+        editor = self.editor
+        return "\n\n".join(editor.text[editor.start_with_comment(u) : editor.end(u)] for u in units)
 
     def applied(self, edits: Iterable[Edit]) -> str:
         """The module's text after the edits, with the library modules that the donor extends."""
@@ -180,7 +181,7 @@ def strengthened(
     if donor.types is not None and donor.types.name in wanted:
         edits.append(
             editor.replace(
-                editor.start(donor.types),
+                editor.start_with_comment(donor.types),
                 editor.end(donor.types),
                 donor.text_of([donor.units[donor.types.name]]),
             )

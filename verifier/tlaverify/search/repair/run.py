@@ -29,7 +29,7 @@ from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.search.repair.assumptions import with_assumptions, without_unused
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.generate import add_theorem, has_theorem_of, theorem_name
+from tlaverify.search.repair.generate import add_theorem, found_proofs, has_theorem_of, text_of, theorem_name
 from tlaverify.search.repair.names import Evidence, follow_names, unknown_name
 from tlaverify.search.repair.protected import (
     Protection,
@@ -396,7 +396,7 @@ class _ModuleRepairer:
         if unasked := [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]:
             self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
             return None
-        return answer.attempt.proof
+        return text_of(found_proofs(report)[answer.check.name], workspace, bench.prover)
 
     def _note(self, text: str) -> None:
         self._notes[text] = None

@@ -2,19 +2,34 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import combinations
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of, negation, ref
+from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Str,
+    Term,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
-from tlaverify.search.infer.clauses.nouns import camel, first_words, noun
+from tlaverify.search.infer.clauses.nouns import camel, first_words, is_guard, noun
+from tlaverify.search.infer.clauses.simplify import ORDERS, opposite
 from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.problem.fresh_names import unused_name
 
-_MAX_NAME_LENGTH: Final = 28
+_MAX_NAME_LENGTH: Final = 26
 """The largest length of a name, without its number."""
+_LINKS: Final = frozenset(("With", "Needs", "Has", "Or", "Equals", "Is", "UpTo", "Below", "Within", "In"))
 
 
 def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, str]:
@@ -26,12 +41,20 @@ def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, st
             n.replace("-", "Minus") for n in _names(_as_clause(lemma))
         )  # a noun may be a negative number
         names = list(dict.fromkeys(n for n in (*found, *_after_variables(lemma)) if n[0].isalpha()))
-        names = [n for n in names if len(n) <= _MAX_NAME_LENGTH]
+        names = [n for n in names if _is_readable(n)]
         first = names[0] if names else "Lemma"
         name = next((n for n in names if n not in used), "") or unused_name(first, used)
         used.add(name)
         out[lemma] = name
     return out
+
+
+def _is_readable(name: str) -> bool:
+    """Whether the name is short and states at most one relation.  Only a comparison may repeat a word."""
+    words = re.findall(r"UpTo|[A-Z][a-z0-9]*", name)
+    links = [word for word in words if word in _LINKS]
+    is_simple = len(links) <= 1 and (len(set(words)) == len(words) or links in (["UpTo"], ["Below"]))
+    return is_simple and len(name) <= _MAX_NAME_LENGTH
 
 
 def _as_clause(lemma: Lemma) -> Lemma:
@@ -53,7 +76,12 @@ def _as_clause(lemma: Lemma) -> Lemma:
 def _after_variables(lemma: Lemma) -> Iterator[str]:
     """Names such as ``LogHighestInv``, for a lemma that no short phrase describes."""
     variables = [camel(v.name) for x in lemma.literals for v in variables_in(x.atom.term, {})]
-    yield from (f"{''.join(first_words(variables, most))}Inv" for most in (2, 3, 1) if variables)
+    tests = (t for x in lemma.literals for t in subterms(x.atom.term) if is_builtin_of(t, ("=", "{}")))
+    labels = [camel(value.value) for test in tests for value in test.args if isinstance(value, Str)]
+    words = [*dict.fromkeys((*variables, *labels))]
+    if labels and variables:
+        yield f"{labels[0]}{variables[-1]}Inv"
+    yield from (f"{''.join(chosen)}Inv" for most in (2, 1, 3) for chosen in combinations(words, most))
 
 
 def _names(lemma: Lemma) -> Iterator[str]:
@@ -73,7 +101,16 @@ def _names(lemma: Lemma) -> Iterator[str]:
     if len(given) == len(shown) == 1 and given == shown:
         yield f"{noun(given[0]) or 'State'}ForAll"
         return
-    equal = not shown and len(given) == 2 and [g.relation for g in lemma.guards] == ["#"]
+    given = [term for term in given if not is_guard(term)]
+    is_distinct = [g.relation for g in lemma.guards] == ["#"]
+    if is_distinct:
+        yield from (f"Unique{noun(t).removeprefix('Same')}" for t in given if noun(t).startswith("Same"))
+    orders = shown or [opposite(term) for term in given if is_builtin_of(term, ORDERS)][:1]
+    if len(orders) == 1 and is_builtin_of(orders[0], ORDERS):  # the bound says more than its conditions
+        bound = noun(orders[0])
+        bound += "" if any(link in bound for link in _LINKS) else "Bound"
+        yield from (condition + bound for condition in ("", *map(noun, given)))
+    equal = not shown and len(given) == 2 and is_distinct
     for most in (2, 1, len(literals)):
         for one, two in ((False, False), (False, True), (True, False), (True, True)):
             nouns = [noun(t, one) for t in given], [noun(t, two) for t in shown]

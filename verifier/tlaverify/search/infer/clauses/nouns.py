@@ -43,7 +43,7 @@ def noun(term: Term, long: bool = False) -> str:
     if is_builtin(term, "~"):
         inner = noun(term.args[0], long)
         return f"Not{inner}" if inner else ""
-    if is_builtin(term, "/\\") and _is_guard(term.args[0]):
+    if is_builtin(term, "/\\") and is_guard(term.args[0]):
         return noun(conjunction(term.args[1:]), long)
     if is_builtin_of(term, ("/\\", "\\/")):
         return "".join(first_words([noun(t, long) for t in term.args], 2))
@@ -52,7 +52,7 @@ def noun(term: Term, long: bool = False) -> str:
     return _head(term, long)
 
 
-def _is_guard(term: Term) -> bool:
+def is_guard(term: Term) -> bool:
     r"""Whether the formula only says that an element exists: ``i \in 1..Len(q)``, ``q # <<>>``."""
     if is_builtin(term, "~"):
         return is_builtin(term.args[0], "=") and term.args[0].args[1] == builtin("<<>>")

@@ -18,6 +18,7 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     disjunction,
+    free_name,
     is_builtin,
     ref,
 )
@@ -91,8 +92,7 @@ def with_plain_names(term: Term, taken: set[str]) -> Term:
             name = bound.symbol.name
             if _MADE.match(name) and bound.domain is not None:
                 name = _letter(bound.domain)
-                while name in taken:
-                    name += "_"
+            name = free_name(name, taken.__contains__, first=2)
             bounds.append(Bound(fresh_like(bound.symbol, name), bound.domain))
             taken.add(name)
         body = instantiate(term, [ref(b.symbol) for b in bounds])

@@ -38,7 +38,7 @@ _TYPED_SHARE: Final = 0.2
 class Checked:
     """A proof with the results of its obligations.
 
-    text, module  the module with the proof, printed and parsed.
+    source, text, module  the module with the proof: as a value, printed and parsed.
     results       in the order of ``obligations``.
     keys          the keys of the steps about conjuncts, by step id.
     name          the name of the module.
@@ -47,6 +47,7 @@ class Checked:
     """
 
     plan: ProofPlan
+    source: ProofModule
     text: str
     module: Snapshot
     keys: Mapping[str, StepKey]
@@ -196,7 +197,9 @@ class ProofChecker:
         steps = (
             pair for unit in module.units for pair in _statements(unit.proof, f"{module.name}!{unit.name}")
         )
-        proof = Checked(plan, text, module=snapshot, keys=keys, name=module.name, statements=dict(steps))
+        proof = Checked(
+            plan, module, text, module=snapshot, keys=keys, name=module.name, statements=dict(steps)
+        )
         for problem in proof.module.diagnostics:
             raise NotSearched(
                 [Diagnostic("not-searched", f"the text of the proof cannot be read: {problem.message}")]

@@ -10,7 +10,8 @@ from itertools import count, islice
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, replaced
-from tlaverify.check.proofs.module import WIDTH, ModuleUnit, ProofModule
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import children, subterms
@@ -31,17 +32,21 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
 from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.invariance.certify.assumption_units import (
+    added_assumption,
+    assumption_name,
+    unnamed_assumption,
+)
 from tlaverify.search.invariance.certify.finite_sets import corollaries
 from tlaverify.search.invariance.certify.helpers import Helpers, defining_equation, unexpanded
 from tlaverify.search.invariance.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
-from tlaverify.search.invariance.certify.selections import SELECT_SEQ, THEOREM, selection_statements
+from tlaverify.search.invariance.certify.selections import SELECT_SEQ, selection_units
 from tlaverify.search.invariance.certify.sums import SUMS, sum_theorems
 
 _AT_MOST_ONE: Final = "AtMostOneElement"
 _AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)
 """Definitions that are not unfolded, because the solvers have axioms or theorems for them."""
 _IDENTIFIER: Final = re.compile(r"[A-Za-z0-9_!]*[A-Za-z][A-Za-z0-9_!]*\Z")
-_ADDED: Final = "Additional assumptions, and copies of assumptions that have no name to cite:"
 
 
 def build_proof(plan: ProofPlan, name: str) -> tuple[ProofModule, dict[str, StepKey]]:
@@ -95,10 +100,8 @@ class ProofBuilder:
         }
         self._cited_equations: set[Symbol] = set()
         self._outside = dict(self._outsiders())
-        self._seq_rules = unused_name("SeqRules", taken)  # EXTENDS would also define Range
         whole = (self._system.init, self._system.next, *plan.formulas)
-        selections = selection_statements(self._system, whole, self._seq_rules, taken, self._line)
-        self._selections = {unused_name(f"Selection{i}", taken): s for i, s in enumerate(selections, 1)}
+        self._select_seq, self._selections = selection_units(self._system, whole, taken, self._line)
         self._next = self.definitions([self._system.next])
         assumed = [
             f.hypothesis for f in self._system.assumptions if f.hypothesis.statement not in plan.left_out
@@ -108,12 +111,20 @@ class ProofBuilder:
             for h in assumed
             if _IDENTIFIER.match(h.name) and h.name not in plan.problem.additions.assumed
         ]
-        self._repeated = {
-            unused_name(f"Assumption{i}", taken): h.statement
-            for i, h in enumerate(assumed, 1)
-            if h.name not in citable and isinstance(h.statement, Term)
-        }
-        self.assumed = [*citable, *self._repeated, *(n for n, _ in self._outside.values()), *self._selections]
+        self._repeated: dict[str, Term] = {}
+        self._origins: dict[str, str] = {}
+        for h in assumed:
+            if h.name not in citable and isinstance(h.statement, Term):
+                own = unused_name(assumption_name(h.statement), {*taken, *self._repeated})
+                self._repeated[own] = h.statement
+                self._origins[own] = plan.problem.additions.assumed.get(h.name, "")
+        taken.update(self._repeated)
+        self.assumed = [
+            *citable,
+            *self._repeated,
+            *(n for n, _ in self._outside.values()),
+            *(u.name for u in self._selections),
+        ]
         self._specified, self.opening = self._specification()
         self.specification = self.specification_without(())
 
@@ -128,9 +139,16 @@ class ProofBuilder:
         extends = dict.fromkeys((added.module or self._system.module.name, *library))
         return ProofModule(self._name, tuple(extends), tuple(self._units()))
 
+    def assumptions(self) -> Iterator[ModuleUnit]:
+        """The added assumptions, and a lemma for each of the user's that has no name."""
+        for name, formula in self._repeated.items():
+            if origin := self._origins[name]:
+                yield added_assumption(name, self._block(formula), origin)
+            else:
+                yield unnamed_assumption(name, formula, self._block(formula), self._system.module)
+
     def _units(self) -> Iterator[ModuleUnit]:
-        for i, (name, formula) in enumerate(self._repeated.items()):
-            yield ModuleUnit("ASSUME", name, self._block(formula), comment="" if i else _ADDED)
+        yield from self.assumptions()
         for conjunct in (*self._conjuncts.values(), *self._restated, *self._steps.values()):
             if not conjunct.defined:
                 yield ModuleUnit("", conjunct.name, self._block(conjunct.formula))
@@ -144,10 +162,8 @@ class ProofBuilder:
             yield self._theorem(
                 name, self._block(fact), ByProof(("NoSetContainsEverything",), self.called([symbol]))
             )
-        if self._selections:
-            yield ModuleUnit("", self._seq_rules, "INSTANCE SequenceTheorems")
-            for name, statement in self._selections.items():
-                yield self._theorem(name, statement, ByProof((f"{self._seq_rules}!{THEOREM}",)))
+        for unit in (*self._select_seq, *self._selections):
+            yield unit if unit.proof is None else self._theorem(unit.name, unit.statement, unit.proof)
         for name, fact in (pair for facts in self._quorum_facts.values() for pair in facts.items()):
             yield self._theorem(name, self._block(fact), self._by([], self.definitions([fact])))
         last = list(self._theorems())  # this finds out which equations are cited
@@ -167,7 +183,7 @@ class ProofBuilder:
         )
 
     def _initiation_theorem(self) -> ModuleUnit:
-        init, steps = self._operand(self._system.init), []
+        init, steps = self.operand(self._system.init), []
         for i, conjunct in self.plan.invariant.numbered.items():
             key = self.keys[f"{self._name}!{self.initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
             names = [*self.definitions([self._system.init]), *self.unfolded([conjunct])]
@@ -182,7 +198,7 @@ class ProofBuilder:
     def _consecution_theorem(self) -> ModuleUnit:
         whole, subscript = self.whole, self._line(self._system.subscript)
         if not is_builtin(self._system.subscript, "<<>>") and any(children(self._system.subscript)):
-            subscript = self._operand(self._system.subscript)
+            subscript = self.operand(self._system.subscript)
         keys = [StepKey("consecution", name) for name in (*self._conjuncts, *self._steps, "")]
         every = {**self._conjuncts, **self._steps}
         steps = [self._consecution_step(every[key.conjunct], key) for key in keys[:-1]]
@@ -198,7 +214,7 @@ class ProofBuilder:
             self.keys[at := f"{self._name}!{self.consecution}!<1>{i}"] = key
             for case in proof.steps if isinstance(proof, StepsProof) else ():
                 self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
-        statement = f"{whole} /\\ [{self._operand(self._system.next)}]_{subscript} => {after}"
+        statement = f"{whole} /\\ [{self._line(self._system.next)}]_{subscript} => {after}"
         return self._theorem(self.consecution, statement, _cases(1, steps, [whole], numbers))
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
@@ -208,7 +224,7 @@ class ProofBuilder:
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
             return f"{others} => {conjunct.name}'", self._by([], self.unfolded(self._conjuncts.values()), key)
-        premises, next_ = self._premises(conjunct, conjunct.needs), self._operand(self._system.next)
+        premises, next_ = self._premises(conjunct, conjunct.needs), self.operand(self._system.next)
         typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
         proof: Draft
         if conjunct.name in self._steps and not plan.step(key).split:
@@ -239,7 +255,7 @@ class ProofBuilder:
             case = key._replace(case=i)
             own = key if self.plan.step(case).helpers is None else case
             proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, own)
-            yield self._triple(premises, f"({self._line(action)})", conjunct), proof
+            yield self._triple(premises, self.operand(action), conjunct), proof
 
     def _safety_theorem(self) -> ModuleUnit:
         """``Spec => []P`` by name, so that the theorem follows later changes of Spec."""
@@ -386,7 +402,7 @@ class ProofBuilder:
     def _line(self, formula: Term) -> str:
         return show(formula, ONE_LINE, names=self._names)
 
-    def _operand(self, formula: Term) -> str:
+    def operand(self, formula: Term) -> str:
         """The formula in one line, in parentheses unless it applies a definition."""
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return self._line(formula) if named else f"({self._line(formula)})"

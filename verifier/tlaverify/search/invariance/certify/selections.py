@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator
+from importlib.resources import files
 from typing import Final
 
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.template import template_units
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
@@ -12,16 +16,29 @@ from tlaverify.kernel.rewrite import beta, canonical, children, subterms
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, free_name, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.expand import Expander
+from tlaverify.search.infer.problem.fresh_names import unused_name
 
 SELECT_SEQ: Final = "Sequences", "SelectSeq"
 """The module and the name of the operator."""
-THEOREM: Final = "SelectSeqPositions"
-"""The theorem of SequenceTheorems from which each statement follows."""
+_NAMES: Final = (
+    "SelectionMap",
+    "SelectedIndices",
+    "SelectSeqPositions",
+    "Add",
+    "Maps",
+    "Selects",
+    "Test",
+    "seq",
+    "sel",
+    "pos",
+    *"QSfijkn",
+)
+"""The names that ``selection_proof.txt`` defines or binds."""
 
 _STATEMENT: Final = r"""ASSUME {variables}, {s} \in Seq({{{s}[{k}] : {k} \in DOMAIN {s}}})
 PROVE
   LET {r} == SelectSeq({s}, {test})
-      {at} == {rules}!SelectedIndices({s}, {test})
+      {at} == {indices}({s}, {test})
   IN  /\ {r} \in Seq({{{r}[{k}] : {k} \in DOMAIN {r}}})
       /\ Len({r}) <= Len({s})
       /\ \A {i} \in 1 .. Len({r}) : {at}[{i}] \in {i} .. Len({s}) /\ {r}[{i}] = {s}[{at}[{i}]] /\ ({kept})
@@ -30,19 +47,37 @@ PROVE
            ({passes}) => \E {i} \in 1 .. Len({r}) : {at}[{i}] = {k} /\ {r}[{i}] = {s}[{k}]"""
 
 
-def selection_statements(
-    system: TransitionSystem,
-    formulas: Iterable[Term],
-    rules: str,
-    taken: Container[str],
-    write: Callable[[Term], str],
-) -> Iterator[str]:
-    """Yield a statement for each test by which the formulas select, for all sequences and parameters.
+def selection_units(
+    system: TransitionSystem, formulas: Iterable[Term], taken: Container[str], write: Callable[[Term], str]
+) -> tuple[list[ModuleUnit], list[ModuleUnit]]:
+    """The general theorem, which the standard library lacks, and one for each test in the formulas.
 
-    rules  the name of an instance of SequenceTheorems.
     taken  the names that the module has.
     write  prints a term in one line.
     """
+    names = {name: unused_name(name, taken) for name in _NAMES}
+    proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
+    statements = _statements(system, formulas, names["SelectedIndices"], taken, write)
+    own = [
+        ModuleUnit("THEOREM", unused_name(f"Selection{i}", taken), s, proof)
+        for i, s in enumerate(statements, 1)
+    ]
+    if not own:
+        return [], []
+    rules = unused_name("InductionRules", taken)  # EXTENDS could clash with the user's names
+    template = (files(__package__) / "selection_proof.txt").read_text(encoding="utf-8")
+    general = template_units(template, names | {"NatInduction": f"{rules}!NatInduction"})
+    return [ModuleUnit("", rules, "INSTANCE NaturalsInduction"), *general], own
+
+
+def _statements(
+    system: TransitionSystem,
+    formulas: Iterable[Term],
+    indices: str,
+    taken: Container[str],
+    write: Callable[[Term], str],
+) -> Iterator[str]:
+    """Yield a statement for each test, for all sequences and parameters."""
     for operator in {canonical(found): found for found in _selections(system, formulas)}.values():
         names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
@@ -55,7 +90,7 @@ def selection_statements(
         )
         variables = ", ".join(f"NEW {name}" for name in (names["s"], *values))
         yield _STATEMENT.format(
-            variables=variables, rules=rules, test=write(test), kept=kept, passes=passes, **names
+            variables=variables, indices=indices, test=write(test), kept=kept, passes=passes, **names
         )
 
 

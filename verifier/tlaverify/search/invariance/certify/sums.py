@@ -13,14 +13,13 @@ elements, and ``Recursion`` lists the definitions that one step of the recursion
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Container, Iterable, Iterator
 from functools import cache
 from importlib.resources import files
-from textwrap import dedent
 from typing import Final
 
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.template import template_units
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Kind, Symbol, Term, free_name, is_builtin, ref
 from tlaverify.search.infer.problem.problem import Problem
@@ -89,13 +88,7 @@ class SumTheorems:
         yield ModuleUnit("", names["Range"], write(sum_.range))
         if self._elements is not None:
             yield ModuleUnit("", names["Elements"], write(self._elements))
-        text = re.sub(
-            r"(?<![\\\w])[A-Za-z]\w*", lambda word: names.get(word[0], word[0]), _template(sum_.over)
-        )
-        for unit in text.strip().split("\n\n"):
-            head, body = unit.split(" ==\n", 1)
-            name = head.removeprefix("THEOREM ")
-            yield ModuleUnit("" if name == head else "THEOREM", name, dedent(body))
+        yield from template_units(_template(sum_.over), names)
 
 
 def sum_theorems(problem: Problem, formulas: Iterable[Term], taken: Container[str]) -> list[SumTheorems]:

@@ -1,7 +1,9 @@
 """Write the proof of a liveness property from a ranking.
 
-``Stage(k)`` says that the first k facts of the ranking always hold. Each component gives a step
-``Stage(k) => <>Stage(k + 1)``, and the last stage is contradictory.
+Suppose that a behaviour violates the property. Each component of the ranking gives a step "if the earlier
+facts always hold, this fact eventually always holds", and the facts contradict each other.
+
+tlapm uses a step in PTL only if the text of each assumption around it begins with ``[]`` (ADR 056).
 """
 
 from __future__ import annotations
@@ -9,11 +11,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft
+from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.term import Bound, Term, builtin, conjunction, ref
-from tlaverify.search.properties.parts import FALSE, Liveness
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Bound, Term, builtin, negation, ref
+from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, Liveness
+from tlaverify.search.properties.proof.quantifiers import FairnessLemmas
+from tlaverify.search.properties.proof.titles import fact_title
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import (
     Component,
@@ -28,76 +35,91 @@ from tlaverify.search.properties.reduction import Reduced
 
 INSTANCES: Final = {"NaturalsInduction": "NatRules", "FiniteSetTheorems": "SetRules"}
 """The preferred names of the instances of library modules. EXTENDS could clash with the user's names."""
+_MAX_CHAIN: Final = 3
+"""A step sums up this many earlier ones, because the cost of PTL is exponential in their number."""
+_REASONS: Final[dict[type, str]] = {Helpful: Comment.BY_FAIRNESS, Monotone: Comment.BY_MONOTONY}
 
 
 class LivenessProof:
-    """``always`` names the theorem that the invariant, the state premises and ``[Next]_v`` always hold.
+    """``always`` names the theorem that the invariant and ``[Next]_v`` always hold.
 
     premises  the names of the definitions of ``reduced.steps``.
     """
 
-    def __init__(self, writer: ProofWriter, reduced: Reduced, always: str, premises: Sequence[str]) -> None:
+    def __init__(
+        self,
+        writer: ProofWriter,
+        reduced: Reduced,
+        always: str,
+        premises: Sequence[str],
+        fairness: FairnessLemmas,
+    ) -> None:
         assert reduced.ranking is not None and isinstance(reduced.part.claim, Liveness)
         self._w, self._ranking, self._claim = writer, reduced.ranking, reduced.part.claim
-        self._part, self._always, self._premises = reduced.part, always, premises
+        self._part, self._always, self._premises, self._fairness = reduced.part, always, premises, fairness
         self._first: Final = 1 + len(self._ranking.later)
         self._facts: Final = self._ranking.facts
-        numbers = range(len(self._facts))
-        self._fact, self._stage, self._now = (
-            [writer.name(f"{name}{k}") for k in numbers] for name in ("Fact", "Stage", "Step")
-        )
-        self._given, self._invariant = writer.name("Given"), writer.invariance.whole
-        self._steps: Final = [f"[{writer.line(step)}]_{writer.subscript}" for step in self._claim.steps]
+        titles = [
+            "Pending",
+            *("Supposed" for _ in self._ranking.later),
+            *map(fact_title, self._ranking.components),
+        ]
+        self._fact: Final[list[str]] = []
+        for k, fact in enumerate(self._facts):
+            number = titles[: k + 1].count(titles[k]) if titles.count(titles[k]) > 1 else ""
+            self._fact.append("FALSE" if fact == negation(TRUE) else writer.name(f"{titles[k]}{number}"))
+        self._given, self._invariant = writer.name("Given"), writer.invariant
+        self._steps: Final = [
+            self._text(builtin("[]_", s, writer.system.subscript)) for s in self._claim.steps
+        ]
         self._safety = self._assumed = ""
 
-    def prove(self, steps: StepList) -> Draft:
-        """Finish the proof of ``Spec => part.formula``."""
-        w, claim, invariance = self._w, self._claim, self._w.invariance
+    def prove(self, steps: StepList, unfold: Sequence[str]) -> Draft:
+        """Finish the proof of ``Spec => part.formula``, which the definitions ``unfold`` hide."""
+        w, claim = self._w, self._claim
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
         own = {f.source for f in claim.fair}
-        fair = list(dict.fromkeys(f.source for f in used if f.source not in own))
-        supposed = list(
-            dict.fromkeys([*(f.source for f in used if f.source in own), *(f for _, f in claim.later)])
-        )
-        safe = f"[]{self._invariant} /\\ []{invariance.goal} /\\ []{w.next}"
-        steps.define(
-            (self._given, "\n".join(f"/\\ {t}" for t in (safe, *map(w.operand, (*fair, *supposed))))),
-            *self._definitions(),
-        )
-        boxed = (f"[]{formula}" for formula in (*map(w.operand, claim.pending), *self._steps))
-        start = " /\\ ".join([w.operand(claim.trigger), *boxed])
-        impossible = steps.add(
-            f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start)
-        )
-        specification = w.specification
-        stated = [
-            steps.add(f"{specification} => {w.operand(f)}", by(unfold=invariance.opening)) for f in fair
-        ]
-        premises = " /\\ ".join([specification, *map(w.operand, supposed)])
-        given = steps.add(f"{premises} => {self._given}", by(self._always, *stated, unfold=[self._given]))
-        initial = steps.add(f"{specification} => {w.operand(w.system.init)}", by(self._always))
-        return steps.qed(by(impossible, given, initial, "PTL", unfold=w.temporal(self._part.formula)))
+        fair = dict(self._fairness.lemma(f.source) for f in used if f.source not in own)
+        supposed = dict.fromkeys([*(f.source for f in used if f.source in own), *(f for _, f in claim.later)])
+        safe = f"[]{self._invariant} /\\ []{w.next}"
+        given = "\n".join(f"/\\ {t}" for t in (safe, *fair.values(), *map(self._text, supposed)))
+        steps.define((self._given, given), *self._definitions())
+        boxed = (self._text(builtin("[]", formula)) for formula in claim.pending)
+        start = " /\\ ".join([self._text(claim.trigger), *boxed, *(f"[]{step}" for step in self._steps)])
+        statement = f"ASSUME []{self._given} PROVE []~{as_operand(start)}"
+        cited = [steps.add(statement, self._impossible(steps, safe, start), Comment.CONTRADICTION)]
+        for formula in filter(w.has_quantifiers, supposed):
+            statement = f"ASSUME {self._text(formula)} PROVE []{as_operand(self._text(formula))}"
+            cited.append(steps.add(statement, by(steps.upcoming, "PTL", unfold=w.temporal(formula))))
+        for atom in filter(w.spelling.has_both_signs, dict.fromkeys(subterms(self._part.formula))):
+            if atom.free <= self._part.formula.free:
+                cited.append(steps.add(f"{self._text(atom)} <=> ~({self._text(negation(atom))})", OBVIOUS))
+        return steps.qed(by(*cited, self._always, *fair, "PTL", unfold=[self._given, *unfold]))
 
-    def _definitions(self) -> list[tuple[str, str]]:
-        w, out = self._w, []
-        for k, (fact, name) in enumerate(zip(self._facts, self._fact, strict=True)):
-            bounds = self._ranking.components[k - self._first].bounds if k >= self._first else ()
-            if bounds:
-                out.append((self._each(k), w.block(self._ranking.components[k - self._first].conclusion)))
-            quantifiers = "".join(
-                f"\\A {b.symbol.name} \\in {w.line(b.domain)} : " for b in bounds if b.domain
-            )
-            out.append((name, quantifiers + self._each(k) if bounds else w.block(fact)))
-            now = f"[{name}]_{w.subscript}" if self._is_action(k) else f"{name} /\\ {name}'"
-            out.append((self._stage[k], " /\\ ".join([*self._stage[:k][-1:], self._boxed(k, name)])))
-            earlier = self._now[k - 1] if k else f"{self._invariant} /\\ {w.next}"
-            out.append((self._now[k], f"{earlier} /\\ {now}"))
-        return out
+    def _text(self, formula: Term, bounds: Sequence[Bound] = ()) -> str:
+        return self._w.conjunct(formula, (*self._part.bounds, *bounds))
+
+    def _before(self, k: int) -> list[int]:
+        """The numbers of the facts before fact k, without an empty first one."""
+        return [i for i in range(k) if i or self._facts[i] != TRUE]
+
+    def _definitions(self) -> Iterator[tuple[str, str]]:
+        w = self._w
+        for k in self._before(len(self._facts)):
+            if k < self._first:
+                yield self._fact[k], w.spelled(self._facts[k], self._part.bounds)
+            elif self._fact[k] != "FALSE":
+                component = self._ranking.components[k - self._first]
+                yield self._each(k), w.block(component.conclusion)
+                if bounds := [
+                    f"\\A {b.symbol.name} \\in {w.line(b.domain)}" for b in component.bounds if b.domain
+                ]:
+                    yield self._fact[k], " : ".join([*bounds, self._each(k)])
 
     def _each(self, k: int, arguments: Sequence[str] = ()) -> str:
         """Fact k for one value of its bound variables."""
         names = arguments or [b.symbol.name for b in self._ranking.components[k - self._first].bounds]
-        return f"{self._w.name(f'Each{k}')}({', '.join(names)})" if names else self._fact[k]
+        return f"{self._w.name(f'{self._fact[k]}At')}({', '.join(names)})" if names else self._fact[k]
 
     def _is_action(self, k: int) -> bool:
         return mentions_next(self._facts[k], self._w.system.definitions)
@@ -107,93 +129,103 @@ class LivenessProof:
 
     def _unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
         """The definitions of these facts."""
-        for k in numbers:
+        for k in (k for k in numbers if self._fact[k] != "FALSE"):
             yield self._fact[k]
             if k >= self._first:
                 yield self._each(k).partition("(")[0]
 
+    def _stage(self, k: int) -> list[str]:
+        """The formulas that say that the facts before fact k always hold."""
+        return [self._boxed(i, self._fact[i]) for i in self._before(k)]
+
     def _impossible(self, outer: StepList, safe: str, start: str) -> Draft:
-        steps, self._assumed, stages = outer.inner(), outer.upcoming, self._stage
-        self._safety = steps.add(safe, by(self._assumed, unfold=[self._given]))
-        reached = steps.add(f"{start} => {stages[0]}", self._first_stage(steps))
-        for k in range(1, len(stages)):
-            claim = f"ASSUME {stages[k - 1]} PROVE <>{self._boxed(k, self._fact[k])}"
-            step = steps.add(claim, self._later(steps, k) if k < self._first else self._component(steps, k))
-            reached = steps.add(f"{start} => <>{stages[k]}", by(reached, step, "PTL", unfold=stages[: k + 1]))
-        goal = self._w.invariance.goal
-        states = " /\\ ".join(f for k, f in enumerate(self._fact) if not self._is_action(k))
-        none = steps.add(
-            f"{goal} => ~({states})", by(unfold=[goal, *self._unfolded_facts(range(len(stages)))])
-        )
-        return steps.qed(by(self._safety, reached, none, "PTL", unfold=stages))
+        steps, self._assumed, last = outer.inner(), outer.upcoming, len(self._facts) - 1
+        self._safety = steps.add(safe, by(self._assumed, "PTL", unfold=[self._given]))
+        cited = [steps.add(f"{start} => {first}", self._first_stage(steps)) for first in self._stage(1)]
+        for k in range(1, last + 1):
+            claim = "FALSE" if self._fact[k] == "FALSE" else f"<>{self._boxed(k, self._fact[k])}"
+            if k < self._first:
+                cited.append(steps.add(claim, self._later(steps, k)))
+            else:
+                claim = f"ASSUME {', '.join(self._stage(k))} PROVE {claim}" if self._stage(k) else claim
+                reason = _REASONS.get(type(self._ranking.components[k - self._first]), Comment.BY_INDUCTION)
+                cited.append(steps.add(claim, self._component(steps, k), reason))
+            if len(cited) >= _MAX_CHAIN and k < last:
+                stage = " /\\ ".join(self._stage(k + 1))
+                cited = [steps.add(f"{start} => <>({stage})", by(*cited, "PTL"))]
+        if "FALSE" not in self._fact:
+            states = [k for k in self._before(last + 1) if not self._is_action(k)]
+            together = " /\\ ".join(self._fact[k] for k in states) or "TRUE"
+            proof = by(unfold=[*self._state_premises, *self._unfolded_facts(states)])
+            cited.append(steps.add(f"{self._invariant} => ~({together})", proof, Comment.IMPOSSIBLE))
+        return steps.qed(by(self._safety, *cited, "PTL"))
+
+    @property
+    def _state_premises(self) -> tuple[str, str]:
+        """The definitions by which the invariant implies the premises about single states."""
+        return self._w.invariance.whole, self._w.invariance.goal
 
     def _first_stage(self, outer: StepList) -> Draft:
-        w, steps, ranking, claim = self._w, outer.inner(), self._ranking, self._claim
-        fact, goal, plain = self._fact[0], w.invariance.goal, conjunction(ranking.pending)
-        cited = [
-            *self._simplified(steps, claim.trigger, ranking.trigger),
-            *(
-                s
-                for pair in zip(claim.pending, ranking.pending, strict=True)
-                for s in self._simplified(steps, *pair)
-            ),
-        ]
-        pending = w.operand(plain)
+        w, steps, ranking, claim, fact = self._w, outer.inner(), self._ranking, self._claim, self._fact[0]
+        pairs = zip((claim.trigger, *claim.pending), (ranking.trigger, *ranking.pending), strict=True)
+        cited = [step for pair in pairs for step in self._simplified(steps, *pair)]
         if not ranking.kept:
-            return steps.qed(by(*cited, "PTL", unfold=[self._stage[0], fact]))
+            return steps.qed(by(*cited, "PTL", unfold=[fact]))
+        pending = [*map(self._text, ranking.pending)]
+        first = " /\\ ".join([self._invariant, self._text(ranking.trigger), *pending])
         named = w.invariance.definitions([ranking.trigger])
-        first = f"{goal} /\\ {w.operand(ranking.trigger)} /\\ {pending} => {fact}"
-        cited.append(steps.add(first, by(unfold=[goal, fact, *named])))
-        kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, f"{pending}'"]) + f" => {fact}'"
-        cited.append(steps.add(kept, by(w.invariance.consecution, unfold=[self._premises[0], fact])))
-        return steps.qed(by(self._safety, *cited, "PTL", unfold=[self._stage[0]]))
+        cited.append(steps.add(f"{first} => {fact}", by(unfold=[*self._state_premises, fact, *named])))
+        kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, *(f"({p})'" for p in pending)])
+        proof = by(w.invariance.consecution, unfold=[self._premises[0], fact])
+        return steps.qed(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
 
     def _simplified(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
-        return [
-            steps.add(
-                f"{self._w.operand(formula)} => {self._w.operand(plain)}", self._w.by_definitions([formula])
-            )
-        ]
+        return [steps.add(f"{self._text(formula)} => {self._text(plain)}", self._w.by_definitions([formula]))]
 
     def _later(self, outer: StepList, k: int) -> Draft:
         w, steps, (formula, source) = self._w, outer.inner(), self._claim.later[k - 1]
         cited = self._simplified(steps, formula, self._facts[k])
-        supposed = steps.add(w.line(source), by(self._assumed, unfold=[self._given]))
-        return steps.qed(by(supposed, *cited, "PTL", unfold=[self._fact[k], *w.temporal(source)]))
+        unfold = [self._given, *self._unfolded_facts([k]), *w.temporal(source)]
+        return steps.qed(by(self._assumed, *cited, "PTL", unfold=unfold))
 
     def _component(self, outer: StepList, k: int) -> Draft:
         w, steps, component = self._w, outer.inner(), self._ranking.components[k - self._first]
-        definitions = [*self._stage[:k], *self._now[:k]]
-        now = steps.add(self._now[k - 1], by(outer.upcoming, self._safety, "PTL", unfold=definitions))
+        known, earlier = [self._invariant, w.next], self._before(k)
+        for i in earlier:
+            fact = self._fact[i]
+            known += [f"[{fact}]_{w.subscript}"] if self._is_action(i) else [fact, f"{fact}'"]
+        now = steps.add(" /\\ ".join(known), by(self._safety, outer.upcoming if earlier else "", "PTL"))
         name = self._premises[k - self._first + bool(self._ranking.kept)]
-        premise = steps.add(name, by(now, w.invariance.consecution, unfold=self._now[:k]))
-        follows = by(now, premise, unfold=[name, *self._now[:k], *self._unfolded_facts(range(k))])
+        premise = steps.add(name, by(now, w.invariance.consecution))
+        follows = by(now, premise, unfold=[name, *self._unfolded_facts(earlier)])
         if not component.bounds:
             return self._for_one(steps, k, component, follows, now)
         each = self._each(k)
         if needs_finite_bounds(component):
-            claim = w.each(component.bounds, f"<>{self._boxed(k, each)}")
+            settled = w.name("Settled")
+            call = f"{settled}({each.partition('(')[2]}"
+            steps.define((call, f"<>{self._boxed(k, each)}"))
+            inner = steps.inner()
+            inner.suffices(f"<>{self._boxed(k, each)}", by("PTL", unfold=[settled]))
+            proof = self._for_one(inner, k, component, follows, now)
             return self._for_finitely_many(
-                steps,
-                k,
-                component.bounds,
-                steps.add(claim, self._for_one(steps.inner(), k, component, follows, now)),
+                steps, k, component.bounds, steps.add(w.each(component.bounds, call), proof)
             )
         every = steps.add(
             w.each(component.bounds, each), self._for_one(steps.inner(), k, component, follows, now)
         )
         return steps.qed(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
 
-    def _for_one(self, steps: StepList, k: int, component: Component, follows: Draft, now: str) -> Draft:
+    def _for_one(self, steps: StepList, k: int, component: Component, follows: ByProof, now: str) -> Draft:
         """Prove the component's conclusion for one value of its bound variables."""
+        if isinstance(component, Helpful):
+            return self._by_fairness(steps, k, component, follows, now)
         each = self._each(k)
         premise, own = steps.add(self._w.block(component.premise), follows), each.partition("(")[0]
         match component:
-            case Helpful():
-                return self._by_fairness(steps, k, component, premise, now)
             case Monotone():
                 holds = self._w.name("Reached")
                 steps.define((holds, self._w.block(component.predicate)))
@@ -203,31 +235,38 @@ class LivenessProof:
             case Measure() | Position() | Shrinking():
                 return self._by_induction(steps, component, premise, each)
 
-    def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, premise: str, now: str) -> Draft:
+    def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, follows: ByProof, now: str) -> Draft:
         """Lamport's rules WF1 and SF1, for a target that is never reached."""
         w, fair, each = self._w, helpful.fair, self._each(k)
-        known = [i for i in range(k) if not self._is_action(i)]
-        facts = [*self._now[:k], *self._unfolded_facts(known)]
-        stable, region = w.name("Stable"), w.name("Region")
-        steps.define((stable, w.block(helpful.stable)), (region, w.block(helpful.region)))
-        idle = "" if fair.taken == FALSE else f" /\\ ~{w.operand(fair.taken)}"
-        temporal = w.temporal(fair.source)
-        cited = [
-            steps.add(w.line(fair.formula), by(self._assumed, unfold=[self._given, *temporal])),
-            steps.add(f"{stable} => {stable}'{idle}", by(premise, unfold=[stable])),
-            steps.add(
-                f"{region} => {stable} /\\ {w.operand(fair.enabled)}",
-                w.by_invariant(
-                    [helpful.region, fair.enabled, *(self._facts[i] for i in known)],
-                    now,
-                    unfold=[stable, region, *facts],
-                ),
-            ),
-            steps.add(f"~{region} => {each}", by(unfold=[region, each.partition("(")[0]])),
-        ]
-        if not fair.strong:
-            cited.append(steps.add(f"{stable} => {region}", by(unfold=[stable, region])))
+        known = [i for i in self._before(k) if not self._is_action(i)]
+        own = [] if each == "FALSE" else [each.partition("(")[0]]
+        region = f"~{each} => " if own else ""
+        cited = [self._fair(steps, fair)]
+        effects = [] if fair.taken == FALSE else [self._text(negation(fair.taken), fair.bounds)]
+        condition = ""
+        if helpful.stable != TRUE:
+            stable = f"~{each}"
+            if helpful.stable != helpful.region:
+                stable = w.operand(helpful.stable)
+                cited.append(steps.add(region + stable, by(unfold=own)))
+            condition, effects = f"{stable} => ", [f"{stable}'", *effects]
+        if effects:
+            proof = by(*follows.facts, unfold=[*follows.definitions, *own])
+            cited.append(steps.add(condition + " /\\ ".join(effects), proof))
+        terms = [helpful.region, fair.enabled, *(self._facts[i] for i in known)]
+        proof = w.by_invariant(terms, now, unfold=[*own, *self._unfolded_facts(known)])
+        cited.append(steps.add(region + self._text(fair.enabled, fair.bounds), proof))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
+
+    def _fair(self, outer: StepList, fair: FairAction) -> str:
+        """Add the step that states one fairness condition."""
+        w, steps = self._w, outer.inner()
+        proof: Draft = by(self._assumed, "PTL", unfold=[self._given, *w.temporal(fair.source)])
+        if w.has_quantifiers(fair.source):
+            source = self._fairness.name(fair.source) or self._text(fair.source, fair.bounds)
+            every = steps.add(source, by(self._assumed, "PTL", unfold=[self._given]))
+            proof = self._fairness.instance(steps, fair, every)
+        return outer.add(self._text(fair.formula, fair.bounds), proof)
 
     def _by_induction(
         self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str
@@ -254,7 +293,7 @@ class LivenessProof:
                 )
         steps.define(
             (f"{below}({n})", bound),
-            (some, ranked),
+            *([] if witness else [(some, ranked)]),
             (settles, f"<>[][{each}]_{w.subscript}"),
             (f"{claim}({n})", f"[]({below}({n}) => {settles})"),
         )
@@ -280,12 +319,10 @@ class LivenessProof:
             f"ASSUME NEW {n} \\in Nat PROVE {below}({n}) => {settles}",
             inner.qed(by(one, "PTL", unfold=[claim])),
         )
-        exists = (
-            f"{witness} \\in Nat /\\ {below}({witness})"
-            if witness
-            else f"{some} => \\E {n} \\in Nat : {below}({n})"
-        )
-        start = steps.add(exists, by(*typed, unfold=[below, some]))
+        if witness:
+            start = steps.add(f"{witness} \\in Nat /\\ {below}({witness})", by(*typed, unfold=[below]))
+            return steps.qed(by(steps.add(settles, by(bounded, start)), "PTL", unfold=[settles]))
+        start = steps.add(f"{some} => \\E {n} \\in Nat : {below}({n})", by(*typed, unfold=[below, some]))
         ends = steps.add(f"{some} => {settles}", by(bounded, start))
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
         return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
@@ -298,15 +335,11 @@ class LivenessProof:
         if isinstance(component, Measure):
             steps.define((rank, w.block(component.rank)))
         else:
-            elements, goal, rules = (
-                w.operand(component.elements),
-                w.invariance.goal,
-                INSTANCES["FiniteSetTheorems"],
-            )
+            elements, rules = w.operand(component.elements), INSTANCES["FiniteSetTheorems"]
             steps.define((rank, f"Cardinality({elements})"))
-            both = steps.add(f"{goal} /\\ {goal}'", by(self._safety, "PTL"))
+            both = steps.add(f"{self._invariant} /\\ {self._invariant}'", by(self._safety, "PTL"))
             finite = steps.add(
-                f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=[goal])
+                f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=self._state_premises)
             )
             facts = [finite, f"{w.name(rules)}!FS_CardinalityType", f"{w.name(rules)}!FS_Subset"]
         typed = [
@@ -331,10 +364,10 @@ class LivenessProof:
         empty = steps.add(f"{claim}({{}})", inner.qed(by(none, "PTL", unfold=[claim])))
         inner, more = steps.inner(), f"{part} \\cup {{{x}}}"
         added = inner.add(f"{every}({part}) /\\ {one} => {every}({more})", by(unfold=[every]))
-        own = inner.add(f"<>{self._boxed(k, one)}", by(each))
+        own = inner.add(f"{w.name('Settled')}({one.partition('(')[2]}", by(each))
         step = steps.add(
             f"ASSUME NEW {part}, NEW {x} \\in {whole} PROVE {claim}({part}) => {claim}({more})",
-            inner.qed(by(added, own, "PTL", unfold=[claim])),
+            inner.qed(by(added, own, "PTL", unfold=[claim, w.name("Settled")])),
         )
         finite = steps.add(f"IsFiniteSet({whole})", w.by_definitions(domains))
         done = steps.add(

@@ -6,14 +6,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tlaverify.check.proofs.draft import OBVIOUS, Draft, replaced
+from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
+from tlaverify.search.invariance.certify.assumption_units import added_assumption, assumption_name
 from tlaverify.search.invariance.certify.plan import ProofPlan
 from tlaverify.search.invariance.certify.proof import ProofBuilder
-from tlaverify.search.properties.parts import TRUE, Always, Initially, for_all
+from tlaverify.search.properties.parts import TRUE, Always, Initially
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof
+from tlaverify.search.properties.proof.quantifiers import FairnessLemmas, Quantified, quantified_conjuncts
+from tlaverify.search.properties.proof.titles import part_title, property_title, with_titles
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import Measure, Position, Shrinking, needs_finite_bounds
 from tlaverify.search.properties.reduction import Reduced
@@ -26,6 +30,7 @@ class PropertyPlan:
     premises   the plan of the proof that the premises of all ``parts`` always hold.
     variables  the names of the variables that are free in the parts.
     assumed    further assumptions, which only the new theorems cite.
+    origin     the name of the TLC configuration in which they hold.
     exact      formulas of ``MappedAction.exact`` that get a theorem each.
     searched   proofs from ``verify prove`` that replace the planned ones, by the id of their step.
     """
@@ -35,6 +40,7 @@ class PropertyPlan:
     premises: ProofPlan
     variables: tuple[str, ...]
     assumed: tuple[Term, ...] = ()
+    origin: str = ""
     exact: tuple[Term, ...] = ()
     searched: Mapping[str, Draft] = field(default_factory=dict)
 
@@ -48,12 +54,12 @@ def build_property_proof(plan: PropertyPlan, name: str) -> tuple[ProofModule, Ma
 class _Builder:
     def __init__(self, plan: PropertyPlan, name: str) -> None:
         self._plan, self._invariance = plan, ProofBuilder(plan.premises, name)
-        naming = ProofWriter(self._invariance, (), plan.variables)
-        self._assumed: Final = {naming.name(f"Supposition{i}"): f for i, f in enumerate(plan.assumed, 1)}
-        self._w: Final = ProofWriter(
-            self._invariance, [*self._invariance.assumed, *self._assumed], plan.variables
-        )
-        self._always: Final = self._w.name("Always")
+        self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables)
+        self._assumed: Final = {self._w.new_name(assumption_name(f)): f for f in plan.assumed}
+        self._w.assumed.extend(self._assumed)
+        self._always: Final = self._w.name("Invariance")
+        self._title: Final = property_title(plan.formula)
+        self._fairness: Final = FairnessLemmas(self._w, [b for r in plan.parts for b in r.part.bounds])
         self._steps: Final = {c.formula: c.name for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
 
@@ -75,53 +81,71 @@ class _Builder:
             replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
             for u in self._units()
         )
-        return ProofModule(base.name, tuple(extends), (*base.units, *instance, *units))
+        premises = with_titles(base.units, self._title, self._plan.parts, self._steps, self._invariance.goal)
+        return ProofModule(base.name, tuple(extends), (*premises, *instance, *units))
 
     def _units(self) -> Iterator[ModuleUnit]:
-        w, invariance, parts = self._w, self._invariance, self._plan.parts
+        w, invariance = self._w, self._invariance
         specification, whole = w.specification, invariance.whole
         for name, formula in self._assumed.items():
-            yield ModuleUnit("ASSUME", name, w.line(formula))
+            yield added_assumption(name, w.line(formula), self._plan.origin)
         for name, formula in self.exact.items():
             statement = f"ASSUME {whole}, {whole}'\nPROVE  " + w.block(formula).replace("\n", "\n       ")
             yield ModuleUnit("THEOREM", name, statement, w.by_invariant([formula]))
-        always = f"{w.operand(w.system.init)} /\\ []{whole} /\\ []{invariance.goal} /\\ []{w.next}"
-        cited = by(
-            invariance.initiation, invariance.consecution, invariance.safe, "PTL", unfold=invariance.opening
-        )
-        yield ModuleUnit("THEOREM", self._always, f"{specification} => {always}", cited)
-        names = [w.name(f"Part{i}") for i, _ in enumerate(parts, 1)]
-        for name, reduced in zip(names, parts, strict=True):
-            claim = w.operand(for_all(reduced.part.bounds, reduced.part.formula))
-            yield ModuleUnit("THEOREM", name, f"{specification} => {claim}", self._part(reduced))
-        statement = f"{specification} => {w.operand(self._plan.formula)}"
-        yield ModuleUnit(
-            "THEOREM", w.name("Holds"), statement, by(*names, unfold=w.temporal(self._plan.formula))
-        )
+        always = f"{w.operand(w.system.init)} /\\ []{w.invariant} /\\ []{w.next}"
+        safe = invariance.safe if invariance.plan.restated else ""
+        cited = by(invariance.initiation, invariance.consecution, safe, "PTL", unfold=invariance.opening)
+        yield ModuleUnit("LEMMA", self._always, f"{specification} => {always}", cited)
+        theorems = list(self._theorems())  # this finds out which fairness conditions are cited
+        yield from self._fairness.units
+        yield from theorems
 
-    def _part(self, reduced: Reduced) -> Draft:
+    def _theorems(self) -> Iterator[ModuleUnit]:
+        """A lemma for each part, and the theorem that joins them."""
+        w, formula, parts = self._w, self._plan.formula, self._plan.parts
+        statement, temporal = f"{w.specification} => {w.conjunct(formula, ())}", w.temporal(formula)
+        quantified = list(quantified_conjuncts(w, formula, f"{self._title}For"))
+        if len(parts) == 1 and not w.has_quantifiers(formula):
+            yield ModuleUnit("THEOREM", w.name("Holds"), statement, self._part(parts[0], temporal))
+            return
+        lemmas: dict[Quantified | None, list[str]] = {}
+        for reduced in parts:
+            part, name = reduced.part, w.new_name(part_title(self._title, reduced.part))
+            claim, unfold = w.conjunct(part.formula, part.bounds), w.temporal(part.formula)
+            home = next((q for q in quantified if q.call(part.formula, whole=True)), None)
+            if home is not None:
+                claim, unfold = home.call(part.formula, whole=True), home.definitions
+                yield from () if home in lemmas else (home.definition,)
+            lemmas.setdefault(home, []).append(name)
+            stated = w.each(part.bounds, f"{w.specification} => {claim}")
+            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold))
+        steps, cited = StepList(), lemmas.get(None, [])
+        named = [q for q in quantified if q in lemmas]
+        for one in named:
+            cited.append(steps.add(f"{w.specification} => {one.text}", by(*lemmas[one], unfold=one.sets)))
+        if not w.has_quantifiers(formula, [q.term for q in named]):
+            cited.append("PTL")
+        proof = steps.qed(by(*cited, unfold=[*temporal, *(q.definition.identifier for q in named)]))
+        yield ModuleUnit("THEOREM", w.name("Holds"), statement, proof)
+
+    def _part(self, reduced: Reduced, unfold: Sequence[str]) -> Draft:
+        """``unfold`` names the definitions that hide the part's formula."""
         w, part, steps = self._w, reduced.part, StepList()
-        if part.bounds:
-            steps.suffices(w.each(part.bounds, f"{w.specification} => {w.operand(part.formula)}"), OBVIOUS)
         premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):
-            cited = [
-                steps.add(
-                    f"{w.operand(w.system.init)} /\\ {self._invariance.whole}"
-                    f" => {w.operand(part.claim.predicate)}",
-                    w.by_invariant([w.system.init, part.claim.predicate]),
-                )
-            ]
+            init, predicate = w.system.init, part.claim.predicate
+            statement = f"{w.operand(init)} /\\ {w.invariant} => {w.conjunct(predicate, part.bounds)}"
+            cited = [steps.add(statement, w.by_invariant([init, predicate]))]
         elif isinstance(part.claim, Always):
             cited = self._safety(steps, reduced, part.claim, premises)
         else:
-            return LivenessProof(w, reduced, self._always, premises).prove(steps)
-        return steps.qed(by(self._always, *cited, "PTL", unfold=w.temporal(part.formula)))
+            return LivenessProof(w, reduced, self._always, premises, self._fairness).prove(steps, unfold)
+        return steps.qed(by(self._always, *cited, "PTL", unfold=unfold))
 
     def _safety(self, steps: StepList, reduced: Reduced, claim: Always, premises: Sequence[str]) -> list[str]:
-        w, invariance, system = self._w, self._invariance, self._w.system
-        formula, known = w.operand(claim.formula), f"{invariance.whole} /\\ {invariance.goal} /\\ {w.next}"
-        unfold = [invariance.goal, *premises]
+        w, invariance, system, bounds = self._w, self._invariance, self._w.system, reduced.part.bounds
+        formula, known = w.conjunct(claim.formula, bounds), f"{w.invariant} /\\ {w.next}"
+        unfold = [invariance.whole, invariance.goal, *premises] if reduced.states else premises
         if reduced.mapped:
             abstract = reduced.mapped[0].abstract
             actions = actions_of(system.module, abstract.args[0], system.place)
@@ -142,7 +166,9 @@ class _Builder:
             )
             return [cases, invariance.consecution]
         if reduced.stable != TRUE:
-            stable = w.operand(reduced.stable)
-            formula = f"({w.operand(claim.trigger)} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
+            stable = as_operand(w.spelled(reduced.stable, bounds))
+            formula = (
+                f"({w.conjunct(claim.trigger, bounds)} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
+            )
         tables = [steps.add(w.line(fact), w.by_definitions([fact])) for fact in reduced.tables]
         return [steps.add(f"{known} => {formula}", by(invariance.consecution, *tables, unfold=unfold))]

@@ -6,9 +6,21 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.spelling import Spelling, as_operand
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bind, Bound, Kind, Level, Term, conjunction, free_name
+from tlaverify.kernel.term import (
+    Bind,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    conjunction,
+    free_name,
+    is_builtin,
+    is_builtin_of,
+)
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -16,7 +28,9 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.parts import listed
 
-_WIDTH: Final = 84
+_WIDTH: Final = 80
+_TIGHT: Final = ("[]", "<>", "~", "=", "\\in", "<", "<=", "[]_", "<<>>_", "WF_", "SF_", "ENABLED")
+"""Operators that bind more tightly than a conjunction."""
 
 
 class StepList:
@@ -30,10 +44,10 @@ class StepList:
         """The name of the next step. Its own proof cites the name to use the step's assumptions."""
         return f"<{self._level}>{self._count + 1}"
 
-    def add(self, statement: str, proof: Draft) -> str:
+    def add(self, statement: str, proof: Draft, comment: str = "") -> str:
         """Add a step, and return its name."""
         name, self._count = self.upcoming, self._count + 1
-        self._steps.append(DraftStep(str(self._count), statement, proof))
+        self._steps.append(DraftStep(str(self._count), statement, proof, comment=comment))
         return name
 
     def suffices(self, statement: str, proof: Draft) -> None:
@@ -41,12 +55,13 @@ class StepList:
 
     def define(self, *definitions: tuple[str, str]) -> None:
         """Define operators, each by its head and body, and hide their definitions."""
+        if not definitions:
+            return
+        rows = []
         for head, body in definitions:
-            self._steps.append(
-                DraftStep(
-                    "", f"DEFINE {head} ==" + ("\n  " if "\n" in body else " ") + body.replace("\n", "\n  ")
-                )
-            )
+            fits = "\n" not in body and len(head) + len(body) < _WIDTH
+            rows += [f"{head} == {body}"] if fits else [f"{head} ==", *(f"  {r}" for r in body.split("\n"))]
+        self._steps.append(DraftStep("", "DEFINE " + "\n       ".join(rows)))
         self._steps.append(
             DraftStep("", "HIDE DEF " + ", ".join(h.partition("(")[0] for h, _ in definitions))
         )
@@ -65,27 +80,43 @@ def by(*facts: str, unfold: Iterable[str] = ()) -> ByProof:
 class ProofWriter:
     """Prints formulas and makes citations for the theorems that follow an invariance proof.
 
-    assumed    the names of the assumptions that a step may cite.
+    formula    the property.
     variables  the names of the property's variables, which are constants in the proof.
+    assumed    the names of the assumptions that a step may cite.
+    invariant  the state predicate that the invariance proof has established.
     """
 
-    def __init__(self, invariance: ProofBuilder, assumed: Sequence[str], variables: Iterable[str]) -> None:
+    def __init__(self, invariance: ProofBuilder, formula: Term, variables: Iterable[str] = ()) -> None:
         self.invariance: Final = invariance
         self.system: Final[TransitionSystem] = invariance.plan.problem.system
-        self._assumed, self._names = assumed, NamesAt(self.system.module.scope)
-        self._local: Final = {*variables, *assumed}
+        self.assumed: Final = [*invariance.assumed]
+        module = self.system.module
+        claims = (
+            t for t in module.theorems if isinstance(t.statement, Term) and formula in subterms(t.statement)
+        )
+        self.spelling: Final = Spelling(module.scope, (formula, self.system.specification), claims)
+        whole, goal = invariance.whole, invariance.goal
+        self.invariant: Final = f"({whole} /\\ {goal})" if invariance.plan.restated else whole
+        self._names = NamesAt(self.system.module.scope)
+        self._local: Final = {*variables, *self.assumed}
         self._chosen: Final[dict[str, str]] = {}
         self.specification: Final = invariance.specification_without(self._local)
-        self.subscript: Final = self.operand(self.system.subscript)
+        subscript = self.line(self.system.subscript)
+        is_plain = subscript.isidentifier() or is_builtin(self.system.subscript, "<<>>")
+        self.subscript: Final = subscript if is_plain else f"({subscript})"
         self.next: Final = f"[{self.line(self.system.next)}]_{self.subscript}"
 
     def name(self, preferred: str) -> str:
         """A name that nothing else has; the same for each call."""
         if preferred not in self._chosen:
-            taken = self.invariance.taken
-            self._chosen[preferred] = free_name(preferred, lambda n: n in taken or n in self._local, "_")
-            self._local.add(self._chosen[preferred])
+            self._chosen[preferred] = self.new_name(preferred)
         return self._chosen[preferred]
+
+    def new_name(self, preferred: str) -> str:
+        """A name that nothing else has; another one for each call."""
+        name = free_name(preferred, lambda n: n in self.invariance.taken or n in self._local, first=2)
+        self._local.add(name)
+        return name
 
     def line(self, term: Term) -> str:
         return show(term, ONE_LINE, avoid=self._local, names=self._names)
@@ -94,8 +125,16 @@ class ProofWriter:
         return show(term, _WIDTH, avoid=self._local, names=self._names)
 
     def operand(self, term: Term) -> str:
-        text = self.line(term)
-        return text if text.isidentifier() else f"({text})"
+        return as_operand(self.line(term))
+
+    def spelled(self, term: Term, bounds: Iterable[Bound]) -> str:
+        """A formula for PTL, in the user's spelling. ``bounds`` are the variables that are declared there."""
+        return self.spelling.line(term, self.line, {b.symbol.name for b in bounds}.__contains__)
+
+    def conjunct(self, term: Term, bounds: Iterable[Bound]) -> str:
+        r"""Like ``spelled``, as an operand of ``/\`` or ``=>``."""
+        text = self.spelled(term, bounds)
+        return text if is_builtin_of(term, _TIGHT) else as_operand(text)
 
     def new(self, bounds: Sequence[Bound]) -> str:
         """``NEW p \\in S, NEW q \\in T``."""
@@ -109,7 +148,7 @@ class ProofWriter:
         terms = list(terms)
         used = symbols_in(conjunction(terms), self.system.definitions)
         pragmas = ["ExpandENABLED"] if any(s.name == "ENABLED" for s in used) else []
-        return by(*facts, *self._assumed, *pragmas, unfold=(*unfold, *self.invariance.definitions(terms)))
+        return by(*facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.definitions(terms)))
 
     def by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Like ``by_definitions``, for a step that also needs the invariant."""
@@ -119,11 +158,23 @@ class ProofWriter:
 
     def temporal(self, *terms: Term) -> tuple[str, ...]:
         """The names of the temporal definitions under the terms, and of the sets that are spelt out."""
+        return (*self.invariance.called(self._temporal(terms)), *self.listed_sets(*terms))
+
+    def listed_sets(self, *terms: Term) -> tuple[str, ...]:
+        """The definitions of the sets of temporal quantifiers whose elements get a part each."""
+        domains = (b.domain for t in self._quantifiers(terms) for b in t.bounds)
+        return self.invariance.definitions(d for d in domains if d and listed(d, self.system))
+
+    def has_quantifiers(self, term: Term, ignored: Iterable[Term] = ()) -> bool:
+        """Whether a quantifier over a temporal formula puts the term beyond propositional temporal logic."""
+        return not {*self._quantifiers([term])} <= {*self._quantifiers([*ignored])}
+
+    def _temporal(self, terms: Sequence[Term]) -> list[Symbol]:
+        used = symbols_in(conjunction(terms), self.system.definitions)
+        return [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
+
+    def _quantifiers(self, terms: Sequence[Term]) -> list[Bind]:
         definitions = self.system.definitions
-        used = symbols_in(conjunction(terms), definitions)
-        temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
-        bodies = (*terms, *(definitions[s].body for s in temporal if s in definitions))
+        bodies = (*terms, *(definitions[s].body for s in self._temporal(terms) if s in definitions))
         binders = (t for body in bodies for t in subterms(body) if isinstance(t, Bind))
-        spelt = (t for t in binders if level_of(t, definitions) is Level.TEMPORAL)
-        domains = (b.domain for t in spelt for b in t.bounds if b.domain and listed(b.domain, self.system))
-        return (*self.invariance.called(temporal), *self.invariance.definitions(domains))
+        return [t for t in binders if level_of(t, definitions) is Level.TEMPORAL]

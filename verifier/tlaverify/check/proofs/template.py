@@ -1,0 +1,44 @@
+"""Read the definitions and theorems that are written into generated modules from a fixed text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.rename import renamed_text
+from tlaverify.language.syntax import ast
+
+
+def template_units(template: str, names: Mapping[str, str]) -> Iterator[ModuleUnit]:
+    """The units of the text, with other names for some identifiers."""
+    editor = ModuleEditor(f"---- MODULE Template ----\n{renamed_text(template, names)}\n====")
+    for unit in editor.tree.units:
+        if isinstance(unit, ast.Theorem):
+            yield ModuleUnit(
+                unit.keyword, unit.name or "", editor.source(unit.statement), _draft(editor, unit.proof)
+            )
+        else:
+            assert isinstance(unit, ast.OpDef)
+            yield ModuleUnit("", editor.source(unit).partition(" ==")[0], editor.source(unit.body))
+
+
+def _draft(editor: ModuleEditor, proof: ast.Proof | None) -> Draft | None:
+    if isinstance(proof, ast.Steps):
+        return StepsProof(
+            tuple(
+                DraftStep(s.id.label or "", _statement(editor, s), _draft(editor, s.proof))
+                for s in proof.steps
+            )
+        )
+    if isinstance(proof, ast.By):
+        return ByProof(tuple(map(editor.source, proof.facts)), tuple(map(editor.source, proof.defs)))
+    return None if proof is None else OBVIOUS
+
+
+def _statement(editor: ModuleEditor, step: ast.Step) -> str:
+    """The text between the step's name and its proof."""
+    start = editor.text.index(" ", editor.start(step)) + 1
+    end = editor.end(step) if step.proof is None else editor.start(step.proof)
+    return editor.text[start:end].rstrip().replace("\n" + " " * (start - editor.offset(step.span.line)), "\n")

@@ -1,0 +1,46 @@
+"""Name and write the assumptions that a generated proof cannot cite as they are."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.spelling import means_here
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Kind, Term
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.search.infer.clauses.nouns import camel, first_words
+
+_KINDS: Final = {
+    "\\in": "Type",
+    "\\subseteq": "Type",
+    "IsFiniteSet": "Finite",
+    "<": "Bound",
+    "<=": "Bound",
+    "=": "Value",
+}
+
+
+def assumption_name(formula: Term) -> str:
+    r"""``NType`` for ``N \in Nat``, and ``KeysFinite`` for ``IsFiniteSet(Keys)``."""
+    constants = first_words((camel(s.name) for s in symbols_in(formula) if s.kind is Kind.CONSTANT), 2)
+    operator = formula.op.name if isinstance(formula, Apply) and constants else ""
+    return "".join(constants) + _KINDS.get(operator, "Assumption")
+
+
+def added_assumption(name: str, text: str, origin: str) -> ModuleUnit:
+    """``origin`` is ``--assume`` or the name of a TLC configuration."""
+    comment = Comment.ASKED if origin == "--assume" else Comment.ADDED.format(origin)
+    return ModuleUnit("ASSUME", name, text, comment=comment)
+
+
+def unnamed_assumption(name: str, formula: Term, text: str, module: ModuleInfo) -> ModuleUnit:
+    """A lemma that cites an ASSUME by its formula.  Unlike a copy, it fails if the ASSUME is weakened."""
+    entry = next((a for a in module.assumes if a.statement == formula), None)
+    if entry and entry.text and means_here(entry.text.body, module.scope) == formula:
+        text = ModuleEditor(entry.text.scope.source.text).source(entry.text.body)
+    comment = Comment.UNNAMED.format(entry.module if entry else module.name)
+    return ModuleUnit("LEMMA", name, text, ByProof((text,)), comment)

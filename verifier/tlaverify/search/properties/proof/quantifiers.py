@@ -1,0 +1,136 @@
+r"""Give names to the bodies of quantified temporal formulas.
+
+tlapm's first-order provers reject WF and SF, and its PTL prover knows no quantifiers. With
+``Fair(p) == WF_v(A(p))``, the former instantiate ``\A p \in S : Fair(p)``, and the latter expands Fair.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.spelling import as_operand, instance_of
+from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.term import Bind, Binder, Bound, Term
+from tlaverify.language.syntax import ast
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.properties.parts import FairAction
+from tlaverify.search.properties.proof.titles import subject_of
+from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
+
+
+class Quantified:
+    r"""``\A bounds : body``, in the user's spelling, with a definition for the body.
+
+    prefix, head  the quantifiers, and the definition's name with its parameters.
+    definitions   the names that hide the body's temporal operators.
+    sets          the definitions of the domains whose elements the proof names.
+    """
+
+    def __init__(self, writer: ProofWriter, term: Bind, title: str) -> None:
+        self._w, self.term = writer, term
+        phrase = writer.spelling.phrase(term)
+        assert phrase is not None
+        self.bounds: tuple[Bound, ...] = ()
+        self._body: Term = term
+        node, self.prefix = phrase.node, ""
+        while _is_universal(node) and isinstance(node, ast.Quant) and isinstance(self._body, Bind):
+            bounds, self._body = open_bind(self._body)
+            self.bounds += bounds
+            groups = ", ".join(phrase.editor.source(group) for group in node.binds)
+            node, self.prefix = node.body, f"{self.prefix}\\A {groups} : "
+        name = writer.new_name(title)
+        self.head: Final = f"{name}({', '.join(b.symbol.name for b in self.bounds)})"
+        self.text: Final = self.prefix + self.head
+        self.definition: Final = ModuleUnit("", self.head, phrase.editor.source(node))
+        self.definitions: Final = (name, *writer.temporal(self._body))
+        self.sets: Final = writer.listed_sets(term)
+
+    def call(self, formula: Term, whole: bool = False) -> str:
+        """The call that has the formula as a conjunct, or as its ``whole`` body; empty if there is none."""
+        definitions = self._w.system.definitions
+        for part in [self._body] if whole else all_conjuncts(self._body, definitions):
+            values = instance_of(unfold_head(part, definitions), formula)
+            if values is not None and all(b.symbol in values for b in self.bounds):
+                arguments = ", ".join(self._w.line(values[b.symbol]) for b in self.bounds)
+                return f"{self.definition.identifier}({arguments})"
+        return ""
+
+
+def quantified_conjuncts(writer: ProofWriter, formula: Term, title: str) -> Iterator[Quantified]:
+    """The conjuncts that quantify over a temporal formula, and whose text is known."""
+    definitions = writer.system.definitions
+    for part in (unfold_head(c, definitions) for c in all_conjuncts(formula, definitions)):
+        if isinstance(part, Bind) and part.binder is Binder.FORALL and writer.has_quantifiers(part):
+            phrase = writer.spelling.phrase(part)
+            if phrase is not None and not phrase.term.free and _is_universal(phrase.node):
+                yield Quantified(writer, part, title)
+
+
+def _is_universal(node: ast.Expr) -> bool:
+    return (
+        isinstance(node, ast.Quant)
+        and node.kind == "\\A"
+        and all(b.domain and not b.tupled for b in node.binds)
+    )
+
+
+class FairnessLemmas:
+    """Writes a lemma ``Spec => []F`` for each conjunct F of the specification that a proof asks for.
+
+    declared  the variables of the property, in whose scope F is used.
+    """
+
+    def __init__(self, writer: ProofWriter, declared: Sequence[Bound]) -> None:
+        self._w, self._declared = writer, declared
+        self.units: Final[list[ModuleUnit]] = []
+        self._lemmas: Final[dict[Term, tuple[str, str]]] = {}
+        self._named: Final[dict[Term, tuple[str, Quantified]]] = {}
+
+    def lemma(self, source: Term) -> tuple[str, str]:
+        """The name of the lemma, and the text of F."""
+        if source not in self._lemmas:
+            w, steps = self._w, StepList()
+            quantified = next(quantified_conjuncts(w, source, "Fair"), None)
+            text, unfold = w.line(source), [*w.invariance.opening, *w.temporal(source)]
+            if quantified is not None:
+                text = w.new_name("AllFair")
+                self._named[source] = text, quantified
+                self.units.extend((quantified.definition, ModuleUnit("", text, quantified.text)))
+                proof = self._always(steps, text, quantified, unfold)
+            elif w.has_quantifiers(source):
+                text = as_operand(text)
+                kept = by(steps.upcoming, "PTL", unfold=w.temporal(source))
+                proof = steps.qed(by(steps.add(f"ASSUME {text} PROVE []{text}", kept), unfold=unfold))
+            else:
+                text, proof = w.conjunct(source, self._declared), by("PTL", unfold=unfold)
+            name = w.new_name(f"{text}Always" if quantified else f"{subject_of(source)}Fairness")
+            self.units.append(ModuleUnit("LEMMA", name, f"{w.specification} => []{text}", proof))
+            self._lemmas[source] = name, text
+        return self._lemmas[source]
+
+    def name(self, source: Term) -> str:
+        """The name that the lemma has given to a quantified conjunct; empty if it has none."""
+        return self._named[source][0] if source in self._named else ""
+
+    def instance(self, steps: StepList, fair: FairAction, every: str) -> Draft:
+        """Derive the condition from the step ``every``, which states its source."""
+        if fair.source not in self._named:
+            return steps.qed(by(every, unfold=self._w.temporal(fair.source)))
+        name, quantified = self._named[fair.source]
+        if not (call := quantified.call(fair.formula)):
+            return steps.qed(by(every, unfold=[name, *quantified.definitions, *quantified.sets]))
+        one = steps.add(call, by(every, unfold=[name, *quantified.sets]))
+        return steps.qed(by(one, "PTL", unfold=quantified.definitions))
+
+    def _always(self, steps: StepList, name: str, quantified: Quantified, unfold: list[str]) -> Draft:
+        w, head, boxed = self._w, quantified.head, f"{quantified.prefix}[]{quantified.head}"
+        stated = steps.add(
+            f"{w.specification} => {name}", by("PTL", unfold=[*unfold, name, *quantified.definitions])
+        )
+        claim = f"ASSUME {w.new(quantified.bounds)}, {head} PROVE []{head}"
+        each = steps.add(claim, by(steps.upcoming, "PTL", unfold=quantified.definitions))
+        every = steps.add(f"{name} => {boxed}", by(each, unfold=[name]))
+        return steps.qed(by(stated, every, steps.add(f"({boxed}) => []{name}", by(unfold=[name]))))

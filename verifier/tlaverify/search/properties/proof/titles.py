@@ -1,0 +1,76 @@
+"""Names and comments that say what the parts of a temporal proof are for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Kind, Level, Term
+from tlaverify.search.infer.clauses.nouns import camel
+from tlaverify.search.properties.parts import FALSE, Always, Initially, Liveness, PropertyPart
+from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone
+from tlaverify.search.properties.reduction import Reduced
+
+
+def property_title(formula: Term) -> str:
+    return (
+        camel(formula.op.name) if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED else ""
+    ) or "Goal"
+
+
+def part_title(title: str, part: PropertyPart) -> str:
+    return title + {Initially: "Init", Always: "Safety", Liveness: "Liveness"}[type(part.claim)]
+
+
+def subject_of(term: Term) -> str:
+    """The first action that the term names, or else its first variable."""
+    symbols = symbols_in(term)
+    actions = (s for s in symbols if s.kind is Kind.DEFINED and s.level is Level.ACTION)
+    return next((camel(s.name) for s in (*actions, *(s for s in symbols if s.kind is Kind.VARIABLE))), "")
+
+
+def fact_title(component: Component) -> str:
+    """A name for the component's conclusion."""
+    return _titles(component)[1]
+
+
+def _titles(component: Component) -> tuple[str, str]:
+    """Names for the premise and for the conclusion."""
+    if isinstance(component, Helpful):
+        if component.fair.taken == FALSE:
+            return "RegionStable", "RegionAvoided"
+        action = subject_of(component.fair.taken)
+        return f"{action}Waits", f"{action}Disabled"
+    subject = "Rank" if isinstance(component, Measure) else subject_of(component.conclusion)
+    return subject + ("Monotone" if isinstance(component, Monotone) else "NeverGrows"), f"{subject}Fixed"
+
+
+def with_titles(
+    units: Iterable[ModuleUnit], title: str, parts: Sequence[Reduced], steps: Mapping[Term, str], goal: str
+) -> Iterator[ModuleUnit]:
+    """Describe the premises: ``steps`` names those about steps, and ``goal`` the others."""
+    comment = Comment.COVERED if any(part.ranking for part in parts) else Comment.IMPLIES
+    notes = {goal: (f"{title}Inv", comment.format(title))}
+    for part in parts:
+        notes.update(zip((steps[step] for step in part.steps), _step_notes(title, part), strict=True))
+    for unit in units:
+        own, said = notes.get(unit.name, (unit.title, unit.comment))
+        yield replace(unit, title=own, comment=said)
+
+
+def _step_notes(title: str, part: Reduced) -> Iterator[tuple[str, str]]:
+    if part.ranking is not None:
+        if part.ranking.kept:
+            yield "StaysPending", Comment.KEPT.format(title)
+        for component in part.ranking.components:
+            comment = Comment.HELPFUL if isinstance(component, Helpful) else Comment.RANK
+            yield _titles(component)[0], comment.format(title)
+    elif part.mapped:
+        yield from (
+            (f"{camel(m.action.name)}Refines", Comment.MAPPED.format(m.action.name)) for m in part.mapped
+        )
+    else:
+        yield from ((f"{title}Step", Comment.STEP.format(title)) for _ in part.steps)

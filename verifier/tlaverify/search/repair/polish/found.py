@@ -1,0 +1,118 @@
+"""The proof of one check, as a search has left it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.check.session.certificate import Conjecture
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Term, builtin, is_builtin_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
+from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
+from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.certify.proof import ProofBuilder
+from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.repair.workbench import Workbench
+
+
+@dataclass(frozen=True)
+class FoundProof:
+    """An attempt that has proved the conjecture.  ``theorem`` is the preferred name for the result."""
+
+    theorem: str
+    attempt: ProofAttempt
+    conjecture: Conjecture
+
+    @property
+    def checked(self) -> Checked:
+        outcome, temporal = self.attempt.outcome, self.attempt.temporal
+        if temporal is not None and temporal.checked is not None:
+            return temporal.checked
+        assert isinstance(outcome, Synthesised)
+        return outcome.checked
+
+    @staticmethod
+    def of(theorem: str, answer: CheckAnswer, system: TransitionSystem) -> FoundProof:
+        """The proof of a proved check of the system."""
+        assert answer.attempt is not None and answer.attempt.proved
+        claim = answer.check.formula or builtin("ENABLED", system.next)
+        claim = claim if answer.check.kind is CheckKind.PROPERTY else builtin("[]", claim)
+        asked = Conjecture(system.module, builtin("=>", system.specification, claim))
+        return FoundProof(theorem, answer.attempt, asked)
+
+    @cached_property
+    def builder(self) -> ProofBuilder:
+        return ProofBuilder(self.checked.plan, self.checked.name)
+
+    @cached_property
+    def units(self) -> dict[str, ModuleUnit]:
+        return {unit.identifier: unit for unit in self.checked.source.units}
+
+    def text(self, formula: Term, width: int = WIDTH - 4) -> str:
+        return show(formula, width, names=NamesAt(self.checked.plan.problem.system.module.scope))
+
+    def steps(self, theorem: str) -> dict[str, DraftStep]:
+        """The steps of the initiation or the consecution by what they prove; "" for the stuttering step."""
+        proof, checked = self.units[theorem].proof, self.checked
+        assert isinstance(proof, StepsProof)
+        keys = ((checked.keys.get(f"{checked.name}!{theorem}!<1>{s.label}"), s) for s in proof.steps)
+        return {key.conjunct: step for key, step in keys if key is not None}
+
+    def reasons(self) -> Iterator[tuple[str, str, str]]:
+        """A lemma, a conjunct, and an action that breaks the conjunct without the lemma."""
+        outcome, plan = self.attempt.outcome, self.checked.plan
+        if isinstance(outcome, Synthesised):
+            names = {lemma: conjunct.name for lemma, conjunct in outcome.lemmas.items()}
+            for reason in (r for r in outcome.reasons if r.lemma in names and r.action):
+                if reason.target is not None:
+                    yield (
+                        names[reason.lemma],
+                        names.get(reason.target, plan.invariant.types.name),
+                        reason.action,
+                    )
+                elif not plan.step_goals:  # else the search has not told the goals apart
+                    yield names[reason.lemma], plan.invariant.goal.name, reason.action
+
+
+def simpler_lemmas(bench: Workbench, proofs: Iterable[FoundProof]) -> dict[Term, Term]:
+    """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
+    found: dict[Term, Term] = {}
+    for proof in (p for p in proofs if p.builder.whole in p.units):
+        builder, invariant, source = proof.builder, proof.checked.plan.invariant, proof.checked.source
+        claimed = None if proof.attempt.temporal else invariant.goal
+        pairs, claims = [], []
+        for lemma in (
+            c for c in invariant.conjuncts if not c.defined and c not in (invariant.types, claimed)
+        ):
+            if lemma.formula not in found and (new := simplified(lemma.formula)) != lemma.formula:
+                # Solvers often miss the number for which the old lemma implies the new one.
+                counts = any(is_builtin_of(t, NUMBERS) for t in subterms(lemma.formula))
+                same = proof.text(builtin("=>" if counts else "<=>", new, lemma.formula), ONE_LINE)
+                by = ByProof((*builder.assumed,), (*builder.unfolded([invariant.types, lemma]),))
+                pairs.append((lemma.formula, new))
+                claims.append((f"{invariant.types.name} => ({same})", by))
+        first = proof.units[builder.initiation]
+        context = replace(source, units=source.units[: source.units.index(first)])
+        for (old, new), proved in zip(pairs, provable(bench, context, claims), strict=True):
+            found[old] = new if proved else old
+    return found
+
+
+def provable(bench: Workbench, context: ProofModule, claims: list[tuple[str, ByProof]]) -> Iterator[bool]:
+    """Whether the first passes prove each statement at the end of the module.  They run on demand."""
+    if not claims:
+        return
+    trials = [ModuleUnit("LEMMA", f"Trial__{i}", *claim) for i, claim in enumerate(claims)]
+    known = (replace(unit, proof=None) for unit in context.units)
+    version = bench.read(replace(context, units=(*known, *trials)).text())
+    for trial in trials:
+        yield not version.errors and not bench.suspects(version, f"{context.name}!{trial.name}")

@@ -1,0 +1,137 @@
+"""An inductive invariant with a step for each conjunct.
+
+Until the text is written, the label of a step is the name of the conjunct that it proves: ``<1>TypeOK``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof, leaves
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.rename import renamed_proof, renamed_step
+
+AND: Final = " /\\ "
+STUTTERING: Final = "0"
+"""The label of the stuttering step, which no conjunct can have as its name."""
+
+
+def premises_of(step: DraftStep) -> list[str]:
+    r"""The pieces of ``A /\ B => C`` before the arrow.  An action without a name may be several pieces."""
+    return step.statement.rpartition(" => ")[0].split(AND)
+
+
+def with_premises(step: DraftStep, premises: Iterable[str]) -> DraftStep:
+    conclusion = step.statement.rpartition(" => ")[2]
+    return replace(step, statement=" => ".join(filter(None, (AND.join(premises), conclusion))))
+
+
+def without_premises(step: DraftStep, gone: Collection[str]) -> DraftStep:
+    """The step and its cases without these conjuncts, and with the leading premises only once."""
+    kept: list[str] = []
+    for premise in premises_of(step):
+        is_repeated = premise in kept and all(p.rstrip("'").isidentifier() for p in kept)
+        if premise.rstrip("'") not in gone and not is_repeated:
+            kept.append(premise)
+    proof = step.proof
+    if isinstance(proof, StepsProof):
+        proof = StepsProof(tuple(without_premises(case, gone) for case in proof.steps))
+    elif proof is not None:
+        proof = renamed_proof(proof, {cited: "" for name in gone for cited in (name, f"<1>{name}")})
+    return replace(with_premises(step, kept), proof=proof)
+
+
+def citations(step: DraftStep) -> ByProof:
+    """All that the step's proof cites, apart from its own steps."""
+    proofs = [leaf for _, leaf in leaves(step.proof or OBVIOUS, "") if isinstance(leaf, ByProof)]
+    facts = (f for p in proofs for f in p.facts if f.startswith("<1>") or not f.startswith("<"))
+    return ByProof(
+        tuple(dict.fromkeys(facts)), tuple(dict.fromkeys(d for p in proofs for d in p.definitions))
+    )
+
+
+def cited_conjuncts(step: DraftStep) -> list[str]:
+    return [fact.removeprefix("<1>") for fact in citations(step).facts if fact.startswith("<1>")]
+
+
+def self_contained(step: DraftStep, cited: Sequence[str]) -> DraftStep:
+    """The step and its cases assume these conjuncts in the next state, instead of citing their steps."""
+    proof, conclusion = step.proof, f" => {step.statement.rpartition(' => ')[2]}"
+    if isinstance(proof, StepsProof):
+        proof = StepsProof(
+            tuple(self_contained(s, cited) if s.statement.endswith(conclusion) else s for s in proof.steps)
+        )
+    premises = premises_of(step)
+    premises += [f"{name}'" for name in cited if f"{name}'" not in premises]
+    return replace(
+        with_premises(step, premises), proof=proof and renamed_proof(proof, {f"<1>{n}": "" for n in cited})
+    )
+
+
+def by_cases(steps: Iterable[DraftStep], whole: str, *facts: str) -> StepsProof:
+    steps = tuple(steps)
+    return StepsProof(
+        (*steps, DraftStep("", "QED", ByProof((*(f"<1>{s.label}" for s in steps), *facts), (whole,))))
+    )
+
+
+@dataclass
+class SharedInvariant:
+    """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
+
+    init, step, unchanged  the texts of ``Init``, ``[Next]_v`` and ``UNCHANGED v``.
+    next, actions          the text of ``Next`` as a premise, and the name and the text of each action.
+    initially, preserved   the steps about each conjunct.
+    implied                the steps about actions that the invariant implies, for temporal properties.
+    stuttering             the proof of the stuttering step.
+    """
+
+    name: str
+    initiation: str
+    consecution: str
+    init: str
+    step: str
+    unchanged: str
+    next: str
+    actions: Sequence[tuple[str, str]]
+    initially: dict[str, DraftStep] = field(default_factory=dict)
+    preserved: dict[str, DraftStep] = field(default_factory=dict)
+    implied: dict[str, DraftStep] = field(default_factory=dict)
+    stuttering: ByProof = OBVIOUS
+
+    def add(self, initially: DraftStep, preserved: DraftStep) -> None:
+        """Add a conjunct.  Of two proofs, the one that assumes less serves the users of both."""
+        known = self.preserved.get(name := preserved.label)
+        if known is None or _demands(preserved) < _demands(known):
+            self.initially[name], self.preserved[name] = initially, preserved
+
+    def subsume(self, weak: str, strong: str) -> None:
+        """Remove the conjunct ``weak``, and let the steps assume ``strong`` instead."""
+        del self.initially[weak], self.preserved[weak]
+        for name, step in self.preserved.items():
+            if weak in cited_conjuncts(step):  # the step of the stronger one may need lemmas
+                self.preserved[name] = self_contained(step, [weak])
+        names = {weak: strong, f"<1>{weak}": f"<1>{strong}"}
+        for steps in (self.initially, self.preserved, self.implied):
+            steps.update({n: without_premises(renamed_step(step, names), ()) for n, step in steps.items()})
+
+    def units(self) -> Iterator[ModuleUnit]:
+        cited = {
+            n for step in (*self.initially.values(), *self.preserved.values()) for n in cited_conjuncts(step)
+        }
+        names, whole = sorted(self.preserved, key=lambda name: name not in cited), self.name
+        yield ModuleUnit("", whole, "\n".join(f"/\\ {name}" for name in names), comment=Comment.INVARIANT)
+        proof = by_cases((self.initially[name] for name in names), whole)
+        yield ModuleUnit("LEMMA", self.initiation, f"{self.init} => {whole}", proof)
+        # It comes first, so that the steps that a repair appends are numbered in order.
+        stutters = DraftStep(STUTTERING, f"{whole}{AND}{self.unchanged} => {whole}'", self.stuttering)
+        proof = by_cases((stutters, *(self.preserved[name] for name in names)), whole)
+        yield ModuleUnit("LEMMA", self.consecution, f"{whole}{AND}{self.step} => {whole}'", proof)
+
+
+def _demands(step: DraftStep) -> tuple[int, int, int]:
+    premises = premises_of(step)
+    return sum(p.endswith("'") for p in premises), len(cited_conjuncts(step)), len(premises)

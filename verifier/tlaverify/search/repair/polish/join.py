@@ -1,0 +1,251 @@
+"""Join the proofs of several checks into one module with one inductive invariant.
+
+Equal definitions, assumptions and lemmas are written once. A conjunct that is TRUE, or just another name for
+a definition of the user's, disappears. So does everything that no final theorem rests on.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.rename import (
+    numbered,
+    renamed_proof,
+    renamed_step,
+    renamed_text,
+    renamed_unit,
+    words_in,
+)
+from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
+from tlaverify.language.semantics.printing import ONE_LINE
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.invariance.certify.plan import THEOREMS
+from tlaverify.search.repair.polish.found import FoundProof
+from tlaverify.search.repair.polish.invariant import (
+    AND,
+    STUTTERING,
+    SharedInvariant,
+    by_cases,
+    citations,
+    cited_conjuncts,
+    premises_of,
+    self_contained,
+    without_premises,
+)
+
+
+class JoinedProofs:
+    """The parts of the joined module.
+
+    above, below  the units before and after the invariants, by their names.
+    required      the conjuncts that are more than lemmas: the properties, and the ``types``.
+    reasons       for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
+    theorems      the name of the final theorem of each proof.
+    """
+
+    def __init__(self, proofs: Sequence[FoundProof], simpler: Mapping[Term, Term], shared: bool) -> None:
+        """``shared``: whether the proofs may share an invariant."""
+        self._proofs, self._simpler, self._shared = proofs, simpler, shared
+        self.above: Final[dict[str, ModuleUnit]] = {}
+        self.below: Final[dict[str, ModuleUnit]] = {}
+        self.invariants: Final[dict[Hashable, SharedInvariant]] = {}
+        self.required: Final[set[str]] = set()
+        self.types: Final[set[str]] = set()
+        self.reasons: Final[dict[tuple[str, str], str]] = {}
+        self.theorems: Final[list[str]] = []
+        self._by_content: Final[dict[Hashable, str]] = {}
+        self._step_lemmas: Final[dict[str, tuple[SharedInvariant, list[str], DraftStep]]] = {}
+        self._replaced: Final[dict[str, str]] = {}
+        self._taken: Final[set[str]] = set()
+        for proof in proofs:
+            program = proof.checked.module.program
+            assert program is not None
+            words = (w for unit in proof.units.values() for w in _words(unit))
+            self._taken.update({*program.main.scope.names, *words} - proof.units.keys())
+        for proof in proofs:
+            self._add(proof)
+
+    def drop(self, invariant: SharedInvariant, lemma: str) -> None:
+        """Remove a conjunct that no other step assumes."""
+        del invariant.initially[lemma], invariant.preserved[lemma]
+        if lemma in self.above and all(lemma not in other.preserved for other in self.invariants.values()):
+            self._replaced[lemma] = ""
+
+    def subsume(self, invariant: SharedInvariant, weak: str, strong: str) -> None:
+        """Use a conjunct in place of one that it implies."""
+        invariant.subsume(weak, strong)
+        self._replaced.update(
+            {old: strong for old, new in self._replaced.items() if new == weak} | {weak: strong}
+        )
+        self.reasons.update({(lemma, strong): a for (lemma, t), a in self.reasons.items() if t == weak})
+
+    def context(self) -> ProofModule:
+        """The module with just what the steps about conjuncts may cite."""
+        implied = (
+            self.below[name]
+            for name in self.below
+            if any(name in i.implied for i in self.invariants.values())
+        )
+        return self._module([*self.above.values(), *implied])
+
+    def module(self) -> ProofModule:
+        middle = (unit for invariant in self.invariants.values() for unit in invariant.units())
+        below = (self._with_steps(unit) for unit in self.below.values())
+        used, kept = set(self.theorems), list[ModuleUnit]()
+        for unit in reversed((*self.above.values(), *middle, *below)):
+            if unit.identifier in used:
+                proof = unit.proof and numbered(renamed_proof(unit.proof, self._replaced))
+                kept.insert(0, replace(unit, proof=proof))
+                used.update(_words(kept[0]))
+        return self._module(kept)
+
+    def _module(self, units: list[ModuleUnit]) -> ProofModule:
+        extends = dict.fromkeys(name for proof in self._proofs for name in proof.checked.source.extends)
+        units.sort(key=lambda unit: (not unit.statement.startswith("INSTANCE "), unit.keyword != "ASSUME"))
+        return ProofModule(self._proofs[0].checked.name, tuple(extends), tuple(units))
+
+    def _new_name(self, preferred: str) -> str:
+        self._taken.add(name := unused_name(preferred, self._taken))
+        return name
+
+    def _add(self, proof: FoundProof) -> None:
+        builder, plan, names = proof.builder, proof.checked.plan, dict[str, str]()
+        *units, last = proof.units.values()
+        formulas = {c.name: c.formula for c in plan.invariant.conjuncts}
+        actions = {c.name for c in plan.step_goals}
+        place, for_steps = self.above, {}
+        for unit in units:
+            if unit.name in formulas:
+                names[unit.name] = self._conjunct(proof, unit, formulas[unit.name])
+            elif unit.name == builder.consecution:
+                place, for_steps = self.below, self._induction(proof, names)
+            elif unit.name not in (builder.whole, builder.initiation):
+                own = names if builder.initiation in _words(unit) else names | for_steps
+                names[unit.identifier] = self._unit(unit, own, self.below if unit.name in actions else place)
+        self.theorems.append(name := self._new_name(proof.theorem))
+        self.below[name] = replace(renamed_unit(last, names | for_steps), name=name)
+
+    def _unit(self, unit: ModuleUnit, names: Mapping[str, str], place: dict[str, ModuleUnit]) -> str:
+        """Add the unit unless there is an equal one.  Returns its name."""
+        parameters, keyword = (
+            unit.name.removeprefix(unit.identifier),
+            unit.keyword.replace("THEOREM", "LEMMA"),
+        )
+        content = (keyword, parameters, renamed_text(unit.statement, names))
+        if content not in self._by_content:
+            name = self._by_content[content] = self._new_name(unit.title or unit.identifier)
+            new = replace(renamed_unit(unit, names), keyword=keyword, name=name + parameters)
+            (self.above if keyword == "ASSUME" else place)[name] = new
+        return self._by_content[content]
+
+    def _conjunct(self, proof: FoundProof, unit: ModuleUnit, formula: Term) -> str:
+        """Define a conjunct.  Returns its name; empty if it says nothing."""
+        invariant, formula = proof.checked.plan.invariant, self._simpler.get(formula, formula)
+        text, is_goal = proof.text(formula), unit.name == invariant.goal.name
+        if (
+            is_builtin(formula, "TRUE")
+            and unit.name != invariant.types.name
+            and (proof.attempt.temporal or not is_goal)
+        ):
+            return ""
+        if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
+            return text
+        if (content := canonical(formula)) not in self._by_content:
+            title = f"{proof.theorem.removesuffix('Holds')}Inv" if is_goal else unit.name
+            name = self._by_content[content] = self._new_name(title)
+            self.above[name] = replace(unit, name=name, statement=text)
+        return self._by_content[content]
+
+    def _invariant(self, proof: FoundProof) -> SharedInvariant:
+        """An assumption that fixes a constant would restrict all theorems, so it gets its own invariant."""
+        builder, system = proof.builder, proof.checked.plan.problem.system
+        added = (
+            f for _, f in proof.attempt.assumptions if all(f != a.statement for a in system.module.assumes)
+        )
+        fixed = frozenset(formula for formula in added if is_builtin(formula, "="))
+        key = (system.init, system.next, system.subscript, fixed) if self._shared else len(self.invariants)
+        if key not in self.invariants:
+            unchanged = AND.join(premises_of(proof.steps(builder.consecution)[""])[1:])
+            name, initiation, consecution = map(self._new_name, THEOREMS[:3])
+            self.invariants[key] = SharedInvariant(
+                name,
+                initiation,
+                consecution,
+                init=builder.operand(system.init),
+                step=f"[{proof.text(system.next, ONE_LINE)}]_{unchanged.removeprefix('UNCHANGED ')}",
+                unchanged=unchanged,
+                next=builder.operand(system.next),
+                actions=[(action.name, builder.operand(action.closed)) for action in system.actions],
+            )
+        return self.invariants[key]
+
+    def _induction(self, proof: FoundProof, names: dict[str, str]) -> dict[str, str]:
+        """Add the proof's conjuncts to the invariant, and the invariant's names to ``names``.
+
+        Returns the renaming for the theorems that cite the consecution for the actions that it implies.
+        """
+        builder, plan, shared = proof.builder, proof.checked.plan, self._invariant(proof)
+        names |= {
+            builder.whole: shared.name,
+            builder.initiation: shared.initiation,
+            builder.consecution: shared.consecution,
+        }
+        initially, preserved = (
+            _renamed(proof.steps(t), names) for t in (builder.initiation, builder.consecution)
+        )
+        for name, step in initially.items():
+            shared.add(step, preserved[name])
+        self.required.update(names.get(c.name, c.name) for c in (plan.invariant.types, plan.invariant.goal))
+        self.types.add(types := names.get(plan.invariant.types.name, plan.invariant.types.name))
+        if types in self.above:
+            self.above[types] = replace(self.above[types], comment=Comment.TYPES)
+        for lemma, target, action in proof.reasons():
+            self.reasons.setdefault((names.get(lemma, lemma), names.get(target, target)), action)
+        of_states = {
+            *builder.unfolded(plan.invariant.conjuncts),
+            *builder.definitions([plan.problem.system.subscript]),
+        }
+        of_actions = {names.get(n, n) for n in builder.unfolded(plan.step_goals) if n not in of_states}
+        old, new = shared.stuttering, citations(preserved[""])
+        definitions = (*old.definitions, *(name for name in new.definitions if name not in of_actions))
+        shared.stuttering = ByProof((*old.facts, *new.facts), definitions)
+        if not plan.step_goals:
+            return {}
+        for step in (preserved[goal.name] for goal in plan.step_goals):
+            shared.implied[step.label] = self_contained(step, cited_conjuncts(step))
+        actions = [names[goal.name] for goal in plan.step_goals]
+        name, conclusion = self._new_name(f"{proof.theorem.removesuffix('Holds')}Steps"), AND.join(actions)
+        self.below[name] = ModuleUnit("LEMMA", name, f"{shared.name}{AND}{shared.step} => {conclusion}")
+        stutters = DraftStep(STUTTERING, f"{shared.name}{AND}{shared.unchanged} => {conclusion}", new)
+        self._step_lemmas[name] = shared, actions, stutters
+        return {builder.consecution: name}
+
+    def _with_steps(self, unit: ModuleUnit) -> ModuleUnit:
+        if unit.name not in self._step_lemmas:
+            return unit
+        shared, actions, stutters = self._step_lemmas[unit.name]
+        steps = (stutters, *(shared.implied[name] for name in dict.fromkeys(actions)))
+        return replace(unit, proof=by_cases(steps, shared.name, shared.consecution))
+
+
+def _renamed(steps: Mapping[str, DraftStep], names: Mapping[str, str]) -> dict[str, DraftStep]:
+    """The steps with the new names, also as their labels; without the conjuncts that have no new name."""
+    gone = {old for old, new in names.items() if not new}
+    labels = {f"<1>{step.label}": f"<1>{names.get(name) or name}" for name, step in steps.items()}
+    renamed = {}
+    for name in (name for name in steps if name not in gone):
+        step = renamed_step(without_premises(steps[name], gone), {**names, **labels})
+        renamed[name] = replace(without_premises(step, ()), label=names.get(name, name))
+    return renamed
+
+
+def _words(unit: ModuleUnit) -> list[str]:
+    return [
+        w for line in unit.text().split("\n") if not line.lstrip().startswith("\\*") for w in words_in(line)
+    ]

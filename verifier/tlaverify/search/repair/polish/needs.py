@@ -1,0 +1,178 @@
+"""Find out which action needs each lemma, and drop the lemmas that none needs.
+
+The search knows most reasons from its counterexamples. For the others, the prover tries the steps that assume
+the lemma without it, one action at a time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from itertools import permutations
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, leaves, replaced
+from tlaverify.check.proofs.module import ProofModule
+from tlaverify.check.proofs.rename import renamed_proof
+from tlaverify.search.repair.polish.found import provable
+from tlaverify.search.repair.polish.invariant import (
+    AND,
+    SharedInvariant,
+    citations,
+    cited_conjuncts,
+    premises_of,
+    self_contained,
+    without_premises,
+)
+from tlaverify.search.repair.polish.join import JoinedProofs
+from tlaverify.search.repair.workbench import Workbench
+
+_MAX_TRIALS: Final = 30
+"""How many steps are tried without a lemma.  Later lemmas stay, and their comments name no action."""
+
+
+def explain_lemmas(bench: Workbench, joined: JoinedProofs, prune: bool) -> None:
+    """Give each lemma a comment.  ``prune``: whether to remove needless premises and lemmas."""
+    for invariant in joined.invariants.values():
+        needs = _Needs(bench, joined, invariant, prune)
+        if prune and len(joined.invariants) == 1:
+            needs.drop_weaker_types()
+        for target in invariant.implied if prune else ():
+            needs.try_without_lemmas(target)
+        needed = [*(name for name in invariant.preserved if name in joined.required), *invariant.implied]
+        explained = set(needed)
+        for with_prover in (False, True):  # the known reasons cost nothing
+            for target in needed:  # grows during the iteration
+                for lemma in (name for name in needs.lemmas_of(target) if name not in explained):
+                    known = joined.reasons.get((lemma, target))
+                    action = needs.breaking_action(lemma, target) if with_prover and not known else known
+                    if action is not None:
+                        needed += [] if lemma in needed else [lemma]
+                        explained.update([lemma] if action else [])
+                        needs.note(lemma, target, action)
+        for lemma in [name for name in invariant.preserved if prune and name not in needed]:
+            joined.drop(invariant, lemma)
+
+
+def with_fewer_definitions(bench: Workbench, joined: JoinedProofs) -> ProofModule:
+    """The module, in which a step of a temporal proof expands the whole invariant only if it has to."""
+    module = joined.module()
+    lemmas = {
+        name: "" for one in joined.invariants.values() for name in one.preserved if name not in joined.types
+    }
+    shorter = {
+        step: renamed_proof(leaf, lemmas)
+        for unit in module.units
+        if unit.proof is not None and unit.name in joined.below
+        for step, leaf in leaves(unit.proof, f"{module.name}!{unit.name}")
+        if isinstance(leaf, ByProof)
+        and lemmas.keys() & leaf.definitions
+        and joined.types & {*leaf.definitions}
+        if any(one.name in leaf.definitions for one in joined.invariants.values())
+    }
+
+    def with_proofs(proofs: Mapping[str, Draft]) -> ProofModule:
+        units = (
+            replace(u, proof=u.proof and replaced(u.proof, proofs, f"{module.name}!{u.name}"))
+            for u in module.units
+        )
+        return replace(module, units=tuple(units))
+
+    if not shorter or (trial := bench.read(with_proofs(shorter).text())).errors:
+        return module
+    return with_proofs({step: proof for step, proof in shorter.items() if not bench.suspects(trial, step)})
+
+
+class _Needs:
+    def __init__(
+        self, bench: Workbench, joined: JoinedProofs, invariant: SharedInvariant, prune: bool
+    ) -> None:
+        self._bench, self._joined, self._invariant, self._prune = bench, joined, invariant, prune
+        self._trials = 0
+        self._hard: set[str] = set()
+
+    def _steps(self, target: str) -> dict[str, DraftStep]:
+        return self._invariant.preserved if target in self._invariant.preserved else self._invariant.implied
+
+    def lemmas_of(self, target: str) -> list[str]:
+        names = dict.fromkeys(premise.rstrip("'") for premise in premises_of(self._steps(target)[target]))
+        return [name for name in names if name in self._invariant.preserved]
+
+    def note(self, lemma: str, target: str, action: str) -> None:
+        form = Comment.PRESERVES if target in self._invariant.preserved else Comment.SATISFIES
+        comment = form.format(action.partition("(")[0], target) if action else Comment.IMPLIES.format(target)
+        if (unit := self._joined.above.get(lemma)) is not None and (action or not unit.comment):
+            self._joined.above[lemma] = replace(unit, comment=comment)
+
+    def drop_weaker_types(self) -> None:
+        """Each search takes just the types that it needs, but the module should prove them once."""
+        joined, steps = self._joined, self._invariant.preserved
+        for weak, strong in permutations([name for name in steps if name in joined.types], 2):
+            if weak in joined.above and {weak, strong} <= steps.keys():
+                is_circular = f"{weak}'" in _claim(steps[strong])[0]
+                claim = f"{strong} => {weak}", ByProof((), (strong, weak))
+                if not is_circular and all(provable(self._bench, joined.context(), [claim])):
+                    joined.subsume(self._invariant, weak, strong)
+
+    def try_without_lemmas(self, target: str) -> None:
+        """The search gives all premises of a temporal property the same lemmas, but most need none."""
+        steps, lemmas = (
+            self._steps(target),
+            [n for n in self.lemmas_of(target) if n not in self._joined.types],
+        )
+        short = without_premises(steps[target], lemmas)
+        if (
+            lemmas
+            and isinstance(short.proof, ByProof)
+            and all(provable(self._bench, self._joined.context(), [_claim(short)]))
+        ):
+            steps[target] = short
+
+    def breaking_action(self, lemma: str, target: str) -> str | None:
+        """An action for which the target's step needs the lemma; empty if none is known.
+
+        None if the step does not need it, and no longer assumes it.
+        """
+        steps = self._steps(target)
+        step, is_costly = steps[target], self._trials >= _MAX_TRIALS or target in self._hard
+        if is_costly or lemma not in self._joined.above or lemma in cited_conjuncts(step):
+            return ""
+        self._trials += 1
+        cases = [(action, case) for action, case in self._cases(step) if lemma in premises_of(case)]
+        whole = [("", step)] if isinstance(step.proof, ByProof) else []
+        claims = [_claim(without_premises(case, [lemma])) for _, case in (*cases, *whole)]
+        context = self._joined.context()
+        for (action, case), proved in zip(
+            (*cases, *whole), provable(self._bench, context, claims), strict=True
+        ):
+            if not proved:  # that is the lemma's fault only if the case is easy with it
+                if action and all(provable(self._bench, context, [_claim(case)])):
+                    return action
+                self._hard.add(target)
+                return ""
+        if not claims or not self._prune:
+            return ""
+        steps[target] = without_premises(step, [lemma])
+        return None
+
+    def _cases(self, step: DraftStep) -> list[tuple[str, DraftStep]]:
+        """The step for each action, with the action's name."""
+        actions, relation = self._invariant.actions, f"{AND}{self._invariant.next} "
+        if isinstance(step.proof, StepsProof):
+            return [
+                (name, s)
+                for name, text in actions
+                for s in step.proof.steps
+                if f"{AND}{text} " in s.statement
+            ]
+        return [
+            (name, replace(step, statement=step.statement.replace(relation, f"{AND}{text} ")))
+            for name, text in actions
+            if relation in step.statement
+        ]
+
+
+def _claim(step: DraftStep) -> tuple[str, ByProof]:
+    alone = self_contained(step, cited_conjuncts(step))
+    return alone.statement, citations(alone)

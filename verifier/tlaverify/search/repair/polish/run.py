@@ -1,0 +1,53 @@
+"""Write found proofs as one module, and check that it proves what they prove."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from tlaverify.check.session.certificate import certify_module, mismatch
+from tlaverify.search.repair.polish.found import FoundProof, simpler_lemmas
+from tlaverify.search.repair.polish.join import JoinedProofs
+from tlaverify.search.repair.polish.needs import explain_lemmas, with_fewer_definitions
+from tlaverify.search.repair.workbench import Version, Workbench
+
+
+def polished(
+    bench: Workbench,
+    proofs: Sequence[FoundProof],
+    finish: Callable[[Version], Version] = lambda version: version,
+) -> Version | None:
+    """The most readable module that is fully proved and has the theorem of each proof; None if there is none.
+
+    finish  makes further edits before the first check.
+    """
+    proofs = sorted(proofs, key=lambda proof: proof.attempt.temporal is not None)
+    for proof in proofs:
+        bench.learn(proof.checked.obligations, proof.checked.results)
+    for shorter, shared in ((True, True), (False, True), (False, False)):
+        joined = JoinedProofs(proofs, simpler_lemmas(bench, proofs) if shorter else {}, shared)
+        explain_lemmas(bench, joined, prune=shorter)
+        version = bench.read((with_fewer_definitions(bench, joined) if shorter else joined.module()).text())
+        version = finish(version) if shorter and not version.errors else version
+        if proves_all(bench, version, proofs):
+            return version
+    return None
+
+
+def proves_all(bench: Workbench, version: Version, proofs: Sequence[FoundProof]) -> bool:
+    """Whether each step is proved, and the certificate finds each proof's theorem and no new ASSUME."""
+    if not version.readable or version.errors:
+        return False
+    assumed = tuple(formula for proof in proofs for _, formula in proof.attempt.assumptions)
+    for proof in proofs:
+        asked = replace(proof.conjecture, assumptions=assumed)
+        if all(mismatch(asked, version.module, t.statement) for t in reversed(version.module.theorems)):
+            return False
+    if not all(bench.result(obligation).proved for obligation in bench.suspects(version)):
+        return False
+    # This audits the citations of all theorems, and compares the last one again.
+    results = [bench.result(obligation) for obligation in version.obligations]
+    questions = (replace(proof.conjecture, assumptions=assumed) for proof in reversed(proofs))
+    return any(
+        certify_module(q, version.snapshot, results, bench.prover).objection is None for q in questions
+    )
