@@ -144,19 +144,6 @@ THEOREM FiniteNatInductiveUnique_proof ==
 <1>3. \A i \in Nat : P(i) BY <1>1, <1>2, NatInduction
 <1> QED BY <1>3 DEF P, FiniteNatInductiveDefConclusion
 
-THEOREM FactorialDefConclusion_proof ==
-  NatInductiveDefConclusion(factorial, 1, LAMBDA v, n : n * v)
-<1> NatInductiveDefHypothesis(factorial, 1, LAMBDA v, n : n * v)
-  BY DEF NatInductiveDefHypothesis, factorial
-<1> QED BY NatInductiveDef
-
-THEOREM FactorialDef_proof ==
-  \A n \in Nat : factorial[n] = IF n = 0 THEN 1 ELSE n * factorial[n - 1]
-BY FactorialDefConclusion DEF NatInductiveDefConclusion
-
-THEOREM FactorialType_proof == factorial \in [Nat -> Nat]
-BY FactorialDefConclusion, NatInductiveDefType
-
 THEOREM NatInductiveDef_proof ==
   ASSUME NEW Def(_, _), NEW f, NEW f0,
          NatInductiveDefHypothesis(f, f0, Def)

@@ -7,6 +7,21 @@ Apply(F(_), v) == F(v)
 Twice(F(_), v) == F(F(v))
 Later(F(_), v) == F(v)'
 Moves(v) == v' # v
+SelectedIndices(seq, Test(_)) ==
+  LET sel == SelectSeq(seq, Test)
+  IN  CHOOSE pos :
+        /\ \A i \in 1 .. Len(sel) : pos[i] \in i .. Len(seq) /\ sel[i] = seq[pos[i]] /\ Test(sel[i])
+        /\ \A i, j \in 1 .. Len(sel) : i < j => pos[i] < pos[j]
+        /\ \A k \in 1 .. Len(seq) : Test(seq[k]) => \E i \in 1 .. Len(sel) : pos[i] = k /\ sel[i] = seq[k]
+
+Positions(seq, Test(_)) ==
+         LET sel == SelectSeq(seq, Test)
+             pos == SelectedIndices(seq, Test)
+         IN  /\ sel \in Seq({sel[k] : k \in DOMAIN sel})
+             /\ Len(sel) <= Len(seq)
+             /\ \A i \in 1 .. Len(sel) : pos[i] \in i .. Len(seq) /\ sel[i] = seq[pos[i]] /\ Test(sel[i])
+             /\ \A i, j \in 1 .. Len(sel) : i < j => pos[i] < pos[j]
+             /\ \A k \in 1 .. Len(seq) : Test(seq[k]) => \E i \in 1 .. Len(sel) : pos[i] = k /\ sel[i] = seq[k]
 Without(s, e) == SelectSeq(s, LAMBDA m : m # e)
 \* the LAMBDA, a definition in it, or the operator itself primes the argument
 THEOREM Ho01 == q = r => Apply(LAMBDA v : v', q) = Apply(LAMBDA v : v', r) OBVIOUS
@@ -23,6 +38,12 @@ THEOREM Ho09 == Apply(LAMBDA v : v + x, q) \in BOOLEAN OBVIOUS
 \* an opaque call and a first-order one have different symbols
 THEOREM Ho10 == \A c : Apply(LAMBDA v : v, c) = Apply(LAMBDA v : Moves(q) /\ Moves(v), c) OBVIOUS
 \* the selection may be shorter, and q need not be a sequence
-THEOREM Ho11 == q \in Seq(S) => Len(Without(q, x)) = Len(q) BY SelectSeqPositions DEF Without
-THEOREM Ho12 == Len(Without(q, x)) <= Len(q) BY SelectSeqPositions DEF Without
+THEOREM Ho11 ==
+  ASSUME ASSUME NEW seq, NEW Test(_), seq \in Seq({seq[k] : k \in DOMAIN seq}) PROVE Positions(seq, Test)
+  PROVE  q \in Seq(S) => Len(Without(q, x)) = Len(q)
+  BY DEF Without, Positions
+THEOREM Ho12 ==
+  ASSUME ASSUME NEW seq, NEW Test(_), seq \in Seq({seq[k] : k \in DOMAIN seq}) PROVE Positions(seq, Test)
+  PROVE  Len(Without(q, x)) <= Len(q)
+  BY DEF Without, Positions
 ====

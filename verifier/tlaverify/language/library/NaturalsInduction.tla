@@ -110,16 +110,4 @@ THEOREM FiniteNatInductiveUnique ==
          FiniteNatInductiveDefConclusion(f, c, Def, m, n),
          FiniteNatInductiveDefConclusion(g, c, Def, m, n)
   PROVE  f = g
-
------------------------------------------------------------------------------
-(* An example: the factorial. *)
-factorial[n \in Nat] == IF n = 0 THEN 1 ELSE n * factorial[n - 1]
-
-THEOREM FactorialDefConclusion ==
-  NatInductiveDefConclusion(factorial, 1, LAMBDA v, n : n * v)
-
-THEOREM FactorialDef ==
-  \A n \in Nat : factorial[n] = IF n = 0 THEN 1 ELSE n * factorial[n - 1]
-
-THEOREM FactorialType == factorial \in [Nat -> Nat]
 =============================================================================

@@ -215,23 +215,4 @@ LEMMA TailInjectiveSeq ==
   ASSUME NEW S, NEW seq \in Seq(S), IsInjective(seq), seq # << >>
   PROVE  /\ IsInjective(Tail(seq))
          /\ Range(Tail(seq)) = Range(seq) \ {Head(seq)}
-
------------------------------------------------------------------------------
-(* SelectSeq.  SelectedIndices maps the indices of the result to those of the sequence. *)
-SelectedIndices(seq, Test(_)) ==
-  LET sel == SelectSeq(seq, Test)
-  IN  CHOOSE pos :
-        /\ \A i \in 1 .. Len(sel) : pos[i] \in i .. Len(seq) /\ sel[i] = seq[pos[i]] /\ Test(sel[i])
-        /\ \A i, j \in 1 .. Len(sel) : i < j => pos[i] < pos[j]
-        /\ \A k \in 1 .. Len(seq) : Test(seq[k]) => \E i \in 1 .. Len(sel) : pos[i] = k /\ sel[i] = seq[k]
-
-THEOREM SelectSeqPositions ==
-  ASSUME NEW seq, NEW Test(_), seq \in Seq({seq[k] : k \in DOMAIN seq})
-  PROVE  LET sel == SelectSeq(seq, Test)
-             pos == SelectedIndices(seq, Test)
-         IN  /\ sel \in Seq({sel[k] : k \in DOMAIN sel})
-             /\ Len(sel) <= Len(seq)
-             /\ \A i \in 1 .. Len(sel) : pos[i] \in i .. Len(seq) /\ sel[i] = seq[pos[i]] /\ Test(sel[i])
-             /\ \A i, j \in 1 .. Len(sel) : i < j => pos[i] < pos[j]
-             /\ \A k \in 1 .. Len(seq) : Test(seq[k]) => \E i \in 1 .. Len(sel) : pos[i] = k /\ sel[i] = seq[k]
 =============================================================================

@@ -1,0 +1,24 @@
+"""Our copies of the standard modules add no names, so SANY and tlapm can read what we can read."""
+
+from __future__ import annotations
+
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from tlaverify.language.semantics.load import library_modules, load_module
+
+ORIGINALS = tomllib.loads(Path(__file__).with_name("exported_names.toml").read_text(encoding="utf-8"))
+UNLISTED = {"ImplicitLemmas", "Apalache", "Option", "Variants", "Sets", "TLCExt", "_Possible"}
+"""Our own module, and those that are in none of the three collections.  No generated proof extends them."""
+
+
+def original_names(module: str) -> set[str]:
+    words = ORIGINALS[module].split()
+    return set(words).union(*(original_names(w[1:]) for w in words if w[0] == "+" and w[1:] in ORIGINALS))
+
+
+@pytest.mark.parametrize("module", sorted(set(library_modules()) - UNLISTED))
+def test_a_module_exports_only_names_of_its_original(module: str) -> None:
+    assert set(load_module(module).main.exports) - original_names(module) == set()
