@@ -29,6 +29,7 @@ SCRIPTS: Final = {
         "infer_survey": "count the invariants that verify infer settles in whole models",
         "infer_properties": "count the PROPERTYs of tlaplus/Examples that verify infer proves",
         "infer_orders": "run verify infer on specifications with shuffled declarations",
+        "portable": "generate proofs, and count what SANY and tlapm accept",
         "repair_drill": "edit specifications at random, and repair their proofs",
         "repair_history": "repair proofs after the commits of a real repository",
     },
