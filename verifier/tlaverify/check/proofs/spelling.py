@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.elaborate import expression
 from tlaverify.language.semantics.program import TheoremUnit
-from tlaverify.language.semantics.scope import Declared, Defined, Scope
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, Scope
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 
@@ -67,12 +67,20 @@ def instance_of(pattern: Term, term: Term) -> dict[Symbol, Term] | None:
     return values if canonical(substitute(pattern, values)) == canonical(term) else None
 
 
-def means_here(node: ast.Expr, scope: Scope) -> Term | None:
+def _means_here(node: ast.Expr, scope: Scope) -> Term | None:
     """The meaning of a text from elsewhere; None if it uses a LOCAL name, or binds one that is taken here."""
     try:
         return expression(node, scope)
     except DiagnosticError:
         return None
+
+
+def assumption_text(formula: Term, assumes: Iterable[FactEntry], scope: Scope) -> str:
+    """The text of an ASSUME, by which tlapm finds one without a name; empty if it is not valid here."""
+    for text in (entry.text for entry in assumes if entry.statement == formula):
+        if text is not None and _means_here(text.body, scope) == formula:
+            return ModuleEditor(text.scope.source.text).source(text.body)
+    return ""
 
 
 class Spelling:
@@ -146,7 +154,7 @@ def _phrases(node: ast.Expr, scope: Scope, editor: ModuleEditor) -> Iterator[Phr
         case ast.OpApp(path=(ast.Name() as head,)) if head.name in _CONNECTIVES:
             parts = head.args
         case _:
-            term = means_here(node, scope)
+            term = _means_here(node, scope)
             if term is not None and any(children(term)):  # a lone parameter would match every formula
                 yield Phrase(node, editor, term)
             if isinstance(node, ast.Quant):

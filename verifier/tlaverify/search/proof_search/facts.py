@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from math import log
 from typing import Final
 
+from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
@@ -55,8 +56,11 @@ class Citable:
     heads: frozenset[str] = frozenset()
 
 
-def citable_facts(context: Context) -> tuple[Citable, ...]:
-    """The theorems and assumptions that a proof in this context may cite, in the order of the module."""
+def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[Citable, ...]:
+    """The theorems and assumptions that a proof in this context may cite, in the order of the module.
+
+    assumes  the ASSUMEs whose own text is quoted if they have no name.
+    """
     entries = {id(e): e for e in _entries(context.scope.names.values())}
     found: dict[Term | Sequent, Citable] = {}
     names = NamesAt(context.scope)
@@ -66,7 +70,10 @@ def citable_facts(context: Context) -> tuple[Citable, ...]:
     for other in context.before:  # an assumption without a name is cited by its formula
         fact = other.hypothesis
         if fact.statement not in found and isinstance(fact.statement, Term) and fact.name.startswith("line "):
-            found[fact.statement] = _citable(show(fact.statement, 10_000, names=names), fact, True, context)
+            text = assumption_text(fact.statement, assumes, context.scope)
+            found[fact.statement] = _citable(
+                text or show(fact.statement, 10_000, names=names), fact, True, context
+            )
     return tuple(found.values())
 
 

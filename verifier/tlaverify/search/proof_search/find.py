@@ -156,7 +156,9 @@ def find_proof(
     step     the id of a step in the theorem's present proof: search for a proof of that step instead.
     watch    called with the id of each step before the search for its citations starts.
     """
-    facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
+    facts = [
+        f for f in citable_facts(theorem.context, theorem.module.assumes) if f.hypothesis.place not in without
+    ]
     at = step or theorem.id
     inferred = InferredInvariants(theorem)
     search = _ProofSearch(

@@ -6,9 +6,8 @@ from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
-from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.proofs.spelling import means_here
+from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.language.semantics.program import ModuleInfo
@@ -39,8 +38,8 @@ def added_assumption(name: str, text: str, origin: str) -> ModuleUnit:
 
 def unnamed_assumption(name: str, formula: Term, text: str, module: ModuleInfo) -> ModuleUnit:
     """A lemma that cites an ASSUME by its formula.  Unlike a copy, it fails if the ASSUME is weakened."""
-    entry = next((a for a in module.assumes if a.statement == formula), None)
-    if entry and entry.text and means_here(entry.text.body, module.scope) == formula:
-        text = ModuleEditor(entry.text.scope.source.text).source(entry.text.body)
-    comment = Comment.UNNAMED.format(entry.module if entry else module.name)
+    text = assumption_text(formula, module.assumes, module.scope) or text
+    comment = Comment.UNNAMED.format(
+        next((a.module for a in module.assumes if a.statement == formula), module.name)
+    )
     return ModuleUnit("LEMMA", name, text, ByProof((text,)), comment)
