@@ -58,7 +58,7 @@ def infer(text: str, *flags: str) -> int:
 @pytest.mark.parametrize("shape", SHAPES)
 def test_the_theorem_names_the_specification(shape: str) -> None:
     assert infer(COUNTERS % SHAPES[shape], "--spec", "Spec") == 0
-    assert "THEOREM Safe == Spec => []Ok\n" in Path("Proof.tla").read_text(encoding="utf-8")
+    assert "THEOREM OkHolds == Spec => []Ok\n" in Path("Proof.tla").read_text(encoding="utf-8")
     assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
 
 

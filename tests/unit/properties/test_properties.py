@@ -125,7 +125,7 @@ def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
     twins = [
         ("Copy.tla", "SF_vars(Send)", "WF_vars(Send)"),
         ("Copy.tla", "WF_vars(Toggle)", "WF_up(Send)"),
-        (str(proof), "==\n  IsFiniteSet(Files)", "==\n  Files # {}"),
+        (str(proof), "== IsFiniteSet(Files)", "== Files # {}"),
     ]
     for file, old, new in twins:
         change(file, old, new)

@@ -1,0 +1,84 @@
+"""The text that ``verify infer --write`` leaves for a reviewer and for tlapm."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tlaverify import api
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.check.proofs.recipe import Recipe, recipe_of
+from tlaverify.check.proofs.wrap import wrapped
+from tlaverify.frontends.cli.start import run
+from tlaverify.solvers.schedule.options import Options
+
+SPEC = r"""---- MODULE Jobs ----
+EXTENDS Naturals
+CONSTANTS Job, Price, Start
+ASSUME Price \in Nat /\ Price > 0
+VARIABLES done, paid
+vars == <<done, paid>>
+Init == done = [j \in Job |-> 0] /\ paid = Start
+Work(j) == done[j] = 0 /\ done' = [done EXCEPT ![j] = 1] /\ paid' = Price
+Next == \E j \in Job : Work(j)
+Spec == Init /\ [][Next]_vars /\ \A j \in Job : WF_vars(Work(j))
+TypeOK == done \in [Job -> {0, 1}] /\ paid \in Nat
+Stays == [][\A k \in Job : done'[k] >= done[k]]_vars
+Ends == \A j \in Job : done[j] = 0 ~> done[j] > 0
+====
+"""
+MODEL = """SPECIFICATION Spec
+CONSTANTS Job = {a, b} Price = 2 Start = 0
+INVARIANT TypeOK
+PROPERTIES Stays Ends
+CHECK_DEADLOCK FALSE
+"""
+
+
+@pytest.mark.slow
+def test_the_proof_of_a_model_is_tidy_and_portable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Jobs.tla").write_text(SPEC, encoding="utf-8")
+    Path("Jobs.cfg").write_text(MODEL, encoding="utf-8")
+    assert run(["infer", "Jobs.tla", "--write", "--jobs", "1"]) == 0
+    text = Path("JobsProof.tla").read_text(encoding="utf-8")
+    assert re.findall(r"(?m)^THEOREM (\w+)", text) == ["TypeOKHolds", "StaysHolds", "EndsHolds"]
+    assert text.count("=> TypeOK'") == 1 and not re.search(r"==\s+TRUE|IndInv\d|\bTypes\b", text)
+    assert max(map(len, text.split("\n"))) <= 100
+    for unit in text.split("\n\n"):
+        labels = re.findall(r"(?m)^<1>(\d+)\.", unit)
+        assert labels == [str(n + 1) for n in range(len(labels))]
+    assert re.findall(r"(\S+)\nASSUME (.*)", text) == [("Jobs.cfg.", r"StartType == Start \in Nat")]
+    for form in ("done'[k] >= done[k]", "[]~(done[j] > 0)", "ASSUME []Given", r"\A j \in Job : Fair(j)"):
+        assert form in text
+    Path("Jobs.tla").write_text(SPEC.replace(" /\\ Price > 0", ""), encoding="utf-8")
+    weakened = api.check(Path("JobsProof.tla"), "PriceAssumption", job=api.Job(Options(jobs=1, budget=0.02)))
+    assert weakened.run.results and not weakened.proved, "the proof has no copy of the user's ASSUME"
+
+
+@pytest.mark.parametrize(
+    "formula",
+    [
+        'a /\\ "a string with => gaps, that must stay" = b /\\ (c \\/ d \\/ e) /\\ f => g',
+        "IF some THEN \\/ first /\\ second /\\ third /\\ fourth /\\ fifth /\\ sixth\n             \\/ z ELSE y",
+        "/\\ \\A x \\in S : first \\/ second \\/ third \\/ fourth \\/ fifth \\/ sixth => seventh\n/\\ z",
+    ],
+)
+def test_line_breaks_keep_the_syntax_tree(formula: str) -> None:
+    texts = {"\n".join(wrapped(formula, width)) for width in range(20, 100, 3)}
+    trees = [ModuleEditor(f"---- MODULE M ----\nF ==\n{text}\n====").tree for text in (formula, *texts)]
+    assert len(texts) > 1 and all(tree == trees[0] for tree in trees)
+
+
+def test_a_long_command_is_read_back() -> None:
+    recipe = Recipe(("verify", "infer", "M.tla", *("--hint", r"x \in S -- T") * 9))
+    assert max(map(len, recipe.comment().split("\n"))) <= 100
+    assert recipe_of(recipe.comment()) == recipe
+
+
+@pytest.mark.parametrize(("more", "stays"), [("", False), (" Ask Ann.", True)])
+def test_a_comment_goes_with_its_lemma_unless_a_person_has_changed_it(more: str, stays: bool) -> None:
+    editor = ModuleEditor(f"---- MODULE M ----\n\\* Needed for Go to preserve Safe.{more}\nL == TRUE\n====")
+    assert ("Needed" in editor.apply([editor.remove(editor.tree.units[0])])) == stays
