@@ -47,6 +47,7 @@ def generate(module: Path, wanted: str, proof: Path) -> None:
     proof.parent.chmod(0o755)
     proof.unlink(missing_ok=True)
     words = [str(VERIFY), "infer", module.name, "--write", proof.name, "--jobs", "1", "--max-states", "5000"]
+    words += ["--time-limit", "180"]
     output = output_of([*words, *(["--property", wanted] if wanted else [])], proof.parent)
     proof.with_suffix(".log").write_text(output, encoding="utf-8")
 

@@ -62,7 +62,7 @@ def test_the_proof_of_a_model_is_tidy_and_portable(tmp_path: Path, monkeypatch: 
     "formula",
     [
         'a /\\ "a string with => gaps, that must stay" = b /\\ (c \\/ d \\/ e) /\\ f => g',
-        "IF some THEN \\/ first /\\ second /\\ third /\\ fourth /\\ fifth /\\ sixth\n             \\/ z ELSE y",
+        "IF some THEN \\/ first /\\ second /\\ third /\\ fourth /\\ fifth\n        \\/ z ELSE y",
         "/\\ \\A x \\in S : first \\/ second \\/ third \\/ fourth \\/ fifth \\/ sixth => seventh\n/\\ z",
     ],
 )

@@ -103,7 +103,7 @@ def test_a_generated_proof_of_liveness_is_found_anew(verify: Verify, tmp_path: P
 @pytest.mark.drill
 def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify, generated: Path) -> None:
     spec, configuration = generated.with_name("Lock.tla"), generated.with_name("Lock.cfg")
-    edit(generated, ("THEOREM Inductive", "\\* Reviewed.\nTHEOREM Inductive"))
+    edit(generated, ("LEMMA Inductive", "\\* Reviewed.\nLEMMA Inductive"))
     steps = [
         ([CANCEL], [], "DEF Cancel"),
         ([PICKY], [], "new steps for Mutex"),
@@ -128,7 +128,7 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     edit(configuration, ("Plain", "Plain Known"))
     assert verify("infer", "Lock.tla", "--write", "LockProof.tla").returncode == 0
     assert (
-        "KnownHolds" in generated.read_text() and "\\* Reviewed.\nTHEOREM Inductive" in generated.read_text()
+        "KnownHolds" in generated.read_text() and "\\* Reviewed.\nLEMMA Inductive" in generated.read_text()
     )
     assert verify("all").returncode == 0
 

@@ -24,8 +24,10 @@ class Comment(StrEnum):
     STEP = "What {} requires of each step."
     COVERED = "While {} is pending, some fair action is enabled."
     KEPT = "What stays true while {} is pending."
-    HELPFUL = "While {} is pending and the earlier ranks are fixed, this fair action waits."
-    RANK = "While {} is pending and the earlier ranks are fixed, this rank does not grow."
+    HELPFUL = "Under these conditions, {} is never taken; fairness will exclude that."
+    RANK = "While {} is pending, a step with these conditions does not increase the rank."
+    POSITION = "While {} is pending, the awaited entries only move towards the head of {}."
+    SKETCH = "By contradiction: if progress stopped, it would be unfair to {}."
     CONTRADICTION = "In a violating behaviour, each fact above would eventually hold forever."
     BY_FAIRNESS = "By fairness, an action that is never taken cannot stay enabled."
     BY_MONOTONY = "A predicate that stays true changes at most once."
@@ -33,7 +35,9 @@ class Comment(StrEnum):
     IMPOSSIBLE = "No reachable state satisfies all these facts."
 
 
-_SENTENCE: Final = re.compile("|".join(re.escape(rf"\* {c}").replace(r"\{\}", r"[\w.!-]+") for c in Comment))
+_SENTENCE: Final = re.compile(
+    "|".join(re.escape(rf"\* {c}").replace(r"\{\}", r"[\w.!-]+(?:, \w+)*") for c in Comment)
+)
 
 
 def is_generated_comment(comment: str) -> bool:

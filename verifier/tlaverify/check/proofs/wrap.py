@@ -45,17 +45,19 @@ def _parts(line: str, width: int) -> Iterator[str]:
         margin = _margin(line)
         is_sequent = line.startswith("ASSUME ", margin)
         indent = margin + (len("ASSUME ") if is_sequent else 2)
+        depth = 0
         while len(line) > width >= indent + _MIN_ROOM:
-            gaps = [(cost, -at) for cost, at in _gaps(line) if indent < at <= width]
+            gaps = [(cost, -at) for cost, at in _gaps(line) if indent + 2 * max(depth, 0) < at <= width]
             if not gaps:
                 break
             at = -min(gaps)[1]
             yield line[:at]
             rest = line[at:].lstrip()
+            depth += sum(bool(t["open"]) - bool(t["close"]) for t in _TOKEN.finditer(line, margin, at))
             if is_sequent and rest.startswith("PROVE "):
                 line = " " * margin + "PROVE  " + rest.removeprefix("PROVE").lstrip()
             else:
-                line = " " * indent + rest
+                line = " " * (indent + 2 * max(depth, 0)) + rest
     yield line
 
 

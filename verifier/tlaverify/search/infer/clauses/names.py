@@ -95,7 +95,7 @@ def _names(lemma: Lemma) -> Iterator[str]:
             yield f"{camel(variables[0].name)}Type"
     if _unique(lemma):
         what = noun(given[0]) or "State"
-        yield f"One{what}"
+        yield f"One{what}" if len(lemma.sorts) == 2 else f"Unique{what}"
         yield f"One{camel(_sort_name(lemma))}Of{what}"
         return
     if len(given) == len(shown) == 1 and given == shown:
@@ -109,7 +109,9 @@ def _names(lemma: Lemma) -> Iterator[str]:
     if len(orders) == 1 and is_builtin_of(orders[0], ORDERS):  # the bound says more than its conditions
         bound = noun(orders[0])
         bound += "" if any(link in bound for link in _LINKS) else "Bound"
-        yield from (condition + bound for condition in ("", *map(noun, given)))
+        conditions = (noun(t) for t in given if not is_builtin_of(t, ("\\in", *ORDERS)))
+        yield from (f"{bound}If{condition}" for condition in conditions if condition)
+        yield bound
     equal = not shown and len(given) == 2 and is_distinct
     for most in (2, 1, len(literals)):
         for one, two in ((False, False), (False, True), (True, False), (True, True)):
@@ -128,7 +130,7 @@ def _phrases(given: list[str], shown: list[str], most: int, terms: Sequence[Term
             verb = "Has" if any(isinstance(t, Bind) for t in terms) else "Needs"
             yield f"{'With'.join(one)}{verb}{'Or'.join(two)}"
     elif one:
-        if most > 1 or len(set(given)) == 1:
+        if len(set(given)) <= most:  # without one of its conditions, the name would claim too much
             yield f"No{'With'.join(one)}"
     elif two:
         if len(set(shown)) > 1:

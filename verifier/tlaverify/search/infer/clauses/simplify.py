@@ -13,10 +13,12 @@ from typing import Final
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts, map_children, substitute
 from tlaverify.kernel.term import (
+    Apply,
     Bind,
     Binder,
     Bound,
     Num,
+    Str,
     Term,
     builtin,
     conjunction,
@@ -39,6 +41,7 @@ def simplified(lemma: Term) -> Term:
     is_universal = isinstance(lemma, Bind) and lemma.binder is Binder.FORALL
     bounds, body = open_bind(lemma) if is_universal and isinstance(lemma, Bind) else ((), lemma)
     given, shown = _sides(body)
+    given = without_implied(given)
     for bound in bounds:
         if (value := _decisive_value(bound, given, shown)) is not None:
             given, shown = ([substitute(t, {bound.symbol: value}) for t in side] for side in (given, shown))
@@ -51,6 +54,17 @@ def simplified(lemma: Term) -> Term:
     domains = [bound.domain for bound in bounds]
     bounds = tuple(sorted(bounds, key=lambda bound: domains.index(bound.domain)))
     return bind(Binder.FORALL, bounds, body) if bounds else body
+
+
+def without_implied(parts: list[Term]) -> list[Term]:
+    """The conjuncts without ``x # "a"`` beside ``x = "b"``."""
+    labels = {t.args[0]: t.args[1] for t in parts if is_builtin(t, "=") and isinstance(t.args[1], Str)}
+
+    def is_excluded(term: Term) -> bool:
+        is_test = is_builtin(term, "=") and isinstance(term.args[1], Str)
+        return is_test and isinstance(term, Apply) and labels.get(term.args[0]) not in (None, term.args[1])
+
+    return [part for part in parts if not is_excluded(negation(part))]
 
 
 def opposite(formula: Term) -> Term:

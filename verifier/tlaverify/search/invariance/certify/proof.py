@@ -143,15 +143,15 @@ class ProofBuilder:
         """The added assumptions, and a lemma for each of the user's that has no name."""
         for name, formula in self._repeated.items():
             if origin := self._origins[name]:
-                yield added_assumption(name, self._block(formula), origin)
+                yield added_assumption(name, self.block(formula), origin)
             else:
-                yield unnamed_assumption(name, formula, self._block(formula), self._system.module)
+                yield unnamed_assumption(name, formula, self.block(formula), self._system.module)
 
     def _units(self) -> Iterator[ModuleUnit]:
         yield from self.assumptions()
         for conjunct in (*self._conjuncts.values(), *self._restated, *self._steps.values()):
             if not conjunct.defined:
-                yield ModuleUnit("", conjunct.name, self._block(conjunct.formula))
+                yield ModuleUnit("", conjunct.name, self.block(conjunct.formula))
         yield ModuleUnit("", self.whole, "\n".join(f"/\\ {name}" for name in self._conjuncts))
         for corollary, name in self._corollaries.items():
             yield self._theorem(name, *corollaries(self.taken)[corollary])
@@ -160,17 +160,17 @@ class ProofBuilder:
             yield from theorems.units(self._line, recursion)
         for symbol, (name, fact) in self._outside.items():
             yield self._theorem(
-                name, self._block(fact), ByProof(("NoSetContainsEverything",), self.called([symbol]))
+                name, self.block(fact), ByProof(("NoSetContainsEverything",), self.called([symbol]))
             )
         for unit in (*self._select_seq, *self._selections):
             yield unit if unit.proof is None else self._theorem(unit.name, unit.statement, unit.proof)
         for name, fact in (pair for facts in self._quorum_facts.values() for pair in facts.items()):
-            yield self._theorem(name, self._block(fact), self._by([], self.definitions([fact])))
+            yield self._theorem(name, self.block(fact), self._by([], self.definitions([fact])))
         last = list(self._theorems())  # this finds out which equations are cited
         for symbol in (s for s in self._equations if s in self._cited_equations):
             equation = defining_equation(self._system.definitions[symbol], self.taken)
             proof = ByProof((), self.called([symbol]))
-            yield self._theorem(self._equations[symbol], self._block(equation), proof)
+            yield self._theorem(self._equations[symbol], self.block(equation), proof)
         yield from last
 
     def _theorems(self) -> Iterable[ModuleUnit]:
@@ -396,7 +396,7 @@ class ProofBuilder:
     def called(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
         return tuple(name for s in symbols if (name := called(s, self._names)))
 
-    def _block(self, formula: Term) -> str:
+    def block(self, formula: Term) -> str:
         return show(formula, WIDTH - 4, names=self._names)
 
     def _line(self, formula: Term) -> str:

@@ -17,7 +17,7 @@ from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bound, Term, builtin, negation, ref
+from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, negation, ref
 from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, Liveness
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas
 from tlaverify.search.properties.proof.titles import fact_title
@@ -106,7 +106,9 @@ class LivenessProof:
     def _definitions(self) -> Iterator[tuple[str, str]]:
         w = self._w
         for k in self._before(len(self._facts)):
-            if k < self._first:
+            if k == 0 and self._ranking.kept:  # PTL does not expand it then
+                yield self._fact[k], w.block(self._facts[k])
+            elif k < self._first:
                 yield self._fact[k], w.spelled(self._facts[k], self._part.bounds)
             elif self._fact[k] != "FALSE":
                 component = self._ranking.components[k - self._first]
@@ -247,7 +249,7 @@ class LivenessProof:
         if helpful.stable != TRUE:
             stable = f"~{each}"
             if helpful.stable != helpful.region:
-                stable = w.operand(helpful.stable)
+                stable = w.short(helpful.stable)
                 cited.append(steps.add(region + stable, by(unfold=own)))
             condition, effects = f"{stable} => ", [f"{stable}'", *effects]
         if effects:
@@ -273,7 +275,8 @@ class LivenessProof:
     ) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
-        below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
+        below = w.name("At" if isinstance(component, Position) and not component.last else "Below")
+        some, settles, claim, n = (w.name(x) for x in ("Ranked", "Settles", "Claim", "n"))
         number, names = ref(placeholder(n)), [below, own]
         if not isinstance(component, Position):
             rank = w.name("Rank")
@@ -283,11 +286,11 @@ class LivenessProof:
             queue, length = component.queue, w.line(builtin("Len", component.queue))
             both = steps.add(f"{self._invariant} /\\ {self._invariant}'", by(self._safety, "PTL"))
             typed = [steps.add(f"{length} \\in Nat /\\ {length}' \\in Nat", w.by_invariant([queue], both))]
-            bound = w.line(component.at(number))
-            ranked, witness = w.line(component.present), ""
+            bound = w.block(component.at(number))
+            ranked, witness = w.block(component.present), ""
             if component.last:
                 bound, ranked, witness = (
-                    f"0 < {n} /\\ {w.operand(component.all_before(number))}",
+                    w.block(conjunction([builtin("<", Num(0), number), component.all_before(number)])),
                     "TRUE",
                     f"{length} + 1",
                 )

@@ -17,7 +17,7 @@ from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.parts import TRUE, Always, Initially
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas, Quantified, quantified_conjuncts
-from tlaverify.search.properties.proof.titles import part_title, property_title, with_titles
+from tlaverify.search.properties.proof.titles import part_title, property_title, sketch, with_titles
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import Measure, Position, Shrinking, needs_finite_bounds
 from tlaverify.search.properties.reduction import Reduced
@@ -51,6 +51,11 @@ def build_property_proof(plan: PropertyPlan, name: str) -> tuple[ProofModule, Ma
     return builder.module(), builder.exact
 
 
+def build_abbreviated_proof(plan: PropertyPlan, name: str) -> ProofModule:
+    """Like ``build_property_proof``, with names for repeated formulas.  No cached result fits it."""
+    return _Builder(plan, name).abbreviated()
+
+
 class _Builder:
     def __init__(self, plan: PropertyPlan, name: str) -> None:
         self._plan, self._invariance = plan, ProofBuilder(plan.premises, name)
@@ -62,6 +67,18 @@ class _Builder:
         self._fairness: Final = FairnessLemmas(self._w, [b for r in plan.parts for b in r.part.bounds])
         self._steps: Final = {c.formula: c.name for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
+
+    def abbreviated(self) -> ProofModule:
+        w, premises = self._w, {name: formula for formula, name in self._steps.items()}
+        for ranking in filter(None, (part.ranking for part in self._plan.parts)):
+            w.abbreviations.add(ranking, w.new_name, w.block)
+        module, units = self.module(), [*w.abbreviations.units]
+        for unit in module.units:
+            if (formula := premises.get(unit.name)) is None:
+                units.append(unit)
+            else:
+                units.append(replace(unit, statement=self._invariance.block(w.abbreviations.folded(formula))))
+        return replace(module, units=tuple(w.abbreviations.expanded_in(units)))
 
     def module(self) -> ProofModule:
         base = self._invariance.module()
@@ -106,7 +123,9 @@ class _Builder:
         statement, temporal = f"{w.specification} => {w.conjunct(formula, ())}", w.temporal(formula)
         quantified = list(quantified_conjuncts(w, formula, f"{self._title}For"))
         if len(parts) == 1 and not w.has_quantifiers(formula):
-            yield ModuleUnit("THEOREM", w.name("Holds"), statement, self._part(parts[0], temporal))
+            yield ModuleUnit(
+                "THEOREM", w.name("Holds"), statement, self._part(parts[0], temporal), sketch(parts[0])
+            )
             return
         lemmas: dict[Quantified | None, list[str]] = {}
         for reduced in parts:
@@ -118,7 +137,7 @@ class _Builder:
                 yield from () if home in lemmas else (home.definition,)
             lemmas.setdefault(home, []).append(name)
             stated = w.each(part.bounds, f"{w.specification} => {claim}")
-            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold))
+            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold), sketch(reduced))
         steps, cited = StepList(), lemmas.get(None, [])
         named = [q for q in quantified if q in lemmas]
         for one in named:

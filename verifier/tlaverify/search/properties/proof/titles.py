@@ -10,8 +10,8 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Level, Term
 from tlaverify.search.infer.clauses.nouns import camel
-from tlaverify.search.properties.parts import FALSE, Always, Initially, Liveness, PropertyPart
-from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone
+from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
+from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
 from tlaverify.search.properties.reduction import Reduced
 
 
@@ -32,6 +32,13 @@ def subject_of(term: Term) -> str:
     return next((camel(s.name) for s in (*actions, *(s for s in symbols if s.kind is Kind.VARIABLE))), "")
 
 
+def sketch(part: Reduced) -> str:
+    """A comment for the proof of a liveness part; empty for other parts."""
+    components = part.ranking.components if part.ranking else ()
+    actions = dict.fromkeys(subject_of(c.fair.taken) for c in components if isinstance(c, Helpful))
+    return Comment.SKETCH.format(names) if (names := ", ".join(filter(None, actions))) else ""
+
+
 def fact_title(component: Component) -> str:
     """A name for the component's conclusion."""
     return _titles(component)[1]
@@ -43,7 +50,9 @@ def _titles(component: Component) -> tuple[str, str]:
         if component.fair.taken == FALSE:
             return "RegionStable", "RegionAvoided"
         action = subject_of(component.fair.taken)
-        return f"{action}Waits", f"{action}Disabled"
+        return f"{action}Waits", action + ("Disabled" if component.case == TRUE else "Unhelpful")
+    if isinstance(component, Position):
+        return f"{subject_of(component.queue)}Advances", f"{subject_of(component.queue)}Stalled"
     subject = "Rank" if isinstance(component, Measure) else subject_of(component.conclusion)
     return subject + ("Monotone" if isinstance(component, Monotone) else "NeverGrows"), f"{subject}Fixed"
 
@@ -66,8 +75,13 @@ def _step_notes(title: str, part: Reduced) -> Iterator[tuple[str, str]]:
         if part.ranking.kept:
             yield "StaysPending", Comment.KEPT.format(title)
         for component in part.ranking.components:
-            comment = Comment.HELPFUL if isinstance(component, Helpful) else Comment.RANK
-            yield _titles(component)[0], comment.format(title)
+            comment = Comment.RANK.format(title)
+            if isinstance(component, Helpful):
+                action = subject_of(component.fair.taken)
+                comment = Comment.HELPFUL.format(action) if action else Comment.KEPT.format(title)
+            elif isinstance(component, Position):
+                comment = Comment.POSITION.format(title, subject_of(component.queue))
+            yield _titles(component)[0], comment
     elif part.mapped:
         yield from (
             (f"{camel(m.action.name)}Refines", Comment.MAPPED.format(m.action.name)) for m in part.mapped

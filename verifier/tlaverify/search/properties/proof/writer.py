@@ -27,6 +27,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.parts import listed
+from tlaverify.search.properties.proof.abbreviations import Abbreviations
 
 _WIDTH: Final = 80
 _TIGHT: Final = ("[]", "<>", "~", "=", "\\in", "<", "<=", "[]_", "<<>>_", "WF_", "SF_", "ENABLED")
@@ -89,6 +90,7 @@ class ProofWriter:
     def __init__(self, invariance: ProofBuilder, formula: Term, variables: Iterable[str] = ()) -> None:
         self.invariance: Final = invariance
         self.system: Final[TransitionSystem] = invariance.plan.problem.system
+        self.abbreviations: Final = Abbreviations()
         self.assumed: Final = [*invariance.assumed]
         module = self.system.module
         claims = (
@@ -122,10 +124,14 @@ class ProofWriter:
         return show(term, ONE_LINE, avoid=self._local, names=self._names)
 
     def block(self, term: Term) -> str:
-        return show(term, _WIDTH, avoid=self._local, names=self._names)
+        return show(self.abbreviations.folded(term), _WIDTH, avoid=self._local, names=self._names)
 
     def operand(self, term: Term) -> str:
         return as_operand(self.line(term))
+
+    def short(self, term: Term) -> str:
+        """Like ``operand``, with the abbreviations."""
+        return self.operand(self.abbreviations.folded(term))
 
     def spelled(self, term: Term, bounds: Iterable[Bound]) -> str:
         """A formula for PTL, in the user's spelling. ``bounds`` are the variables that are declared there."""

@@ -21,6 +21,7 @@ from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
 from tlaverify.search.invariance.certify.check import Checked
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.properties.proof.module import build_abbreviated_proof
 from tlaverify.search.repair.workbench import Workbench
 
 
@@ -31,6 +32,7 @@ class FoundProof:
     theorem: str
     attempt: ProofAttempt
     conjecture: Conjecture
+    abbreviated: bool = False
 
     @property
     def checked(self) -> Checked:
@@ -55,7 +57,10 @@ class FoundProof:
 
     @cached_property
     def units(self) -> dict[str, ModuleUnit]:
-        return {unit.identifier: unit for unit in self.checked.source.units}
+        source, plan = self.checked.source, self.attempt.temporal and self.attempt.temporal.plan
+        if self.abbreviated and plan and not plan.searched:
+            source = build_abbreviated_proof(plan, source.name)
+        return {unit.identifier: unit for unit in source.units}
 
     def text(self, formula: Term, width: int = WIDTH - 4) -> str:
         return show(formula, width, names=NamesAt(self.checked.plan.problem.system.module.scope))

@@ -111,6 +111,7 @@ class SharedInvariant:
     def subsume(self, weak: str, strong: str) -> None:
         """Remove the conjunct ``weak``, and let the steps assume ``strong`` instead."""
         del self.initially[weak], self.preserved[weak]
+        self.preserved = {strong: self.preserved[strong], **self.preserved}  # the types come first
         for name, step in self.preserved.items():
             if weak in cited_conjuncts(step):  # the step of the stronger one may need lemmas
                 self.preserved[name] = self_contained(step, [weak])

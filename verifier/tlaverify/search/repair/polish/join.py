@@ -43,7 +43,8 @@ from tlaverify.search.repair.polish.invariant import (
 class JoinedProofs:
     """The parts of the joined module.
 
-    above, below  the units before and after the invariants, by their names.
+    above, below  the units before and after the invariants, by their names.  The definitions for the
+                  premises of temporal properties have titles, and stand below.
     required      the conjuncts that are more than lemmas: the properties, and the ``types``.
     reasons       for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
     theorems      the name of the final theorem of each proof.
@@ -87,12 +88,7 @@ class JoinedProofs:
 
     def context(self) -> ProofModule:
         """The module with just what the steps about conjuncts may cite."""
-        implied = (
-            self.below[name]
-            for name in self.below
-            if any(name in i.implied for i in self.invariants.values())
-        )
-        return self._module([*self.above.values(), *implied])
+        return self._module([*self.above.values(), *(u for u in self.below.values() if u.title)])
 
     def module(self) -> ProofModule:
         middle = (unit for invariant in self.invariants.values() for unit in invariant.units())
@@ -118,7 +114,6 @@ class JoinedProofs:
         builder, plan, names = proof.builder, proof.checked.plan, dict[str, str]()
         *units, last = proof.units.values()
         formulas = {c.name: c.formula for c in plan.invariant.conjuncts}
-        actions = {c.name for c in plan.step_goals}
         place, for_steps = self.above, {}
         for unit in units:
             if unit.name in formulas:
@@ -127,7 +122,7 @@ class JoinedProofs:
                 place, for_steps = self.below, self._induction(proof, names)
             elif unit.name not in (builder.whole, builder.initiation):
                 own = names if builder.initiation in _words(unit) else names | for_steps
-                names[unit.identifier] = self._unit(unit, own, self.below if unit.name in actions else place)
+                names[unit.identifier] = self._unit(unit, own, self.below if unit.title else place)
         self.theorems.append(name := self._new_name(proof.theorem))
         self.below[name] = replace(renamed_unit(last, names | for_steps), name=name)
 
@@ -213,7 +208,10 @@ class JoinedProofs:
         }
         of_actions = {names.get(n, n) for n in builder.unfolded(plan.step_goals) if n not in of_states}
         old, new = shared.stuttering, citations(preserved[""])
-        definitions = (*old.definitions, *(name for name in new.definitions if name not in of_actions))
+        definitions = (
+            *old.definitions,
+            *(name for name in new.definitions if name not in {*of_actions, *self.below}),
+        )
         shared.stuttering = ByProof((*old.facts, *new.facts), definitions)
         if not plan.step_goals:
             return {}

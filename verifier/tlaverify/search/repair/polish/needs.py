@@ -97,7 +97,7 @@ class _Needs:
 
     def lemmas_of(self, target: str) -> list[str]:
         names = dict.fromkeys(premise.rstrip("'") for premise in premises_of(self._steps(target)[target]))
-        return [name for name in names if name in self._invariant.preserved]
+        return [name for name in names if name in self._invariant.preserved and name != target]
 
     def note(self, lemma: str, target: str, action: str) -> None:
         form = Comment.PRESERVES if target in self._invariant.preserved else Comment.SATISFIES

@@ -25,7 +25,8 @@ def polished(
     for proof in proofs:
         bench.learn(proof.checked.obligations, proof.checked.results)
     for shorter, shared in ((True, True), (False, True), (False, False)):
-        joined = JoinedProofs(proofs, simpler_lemmas(bench, proofs) if shorter else {}, shared)
+        forms = [replace(proof, abbreviated=shorter) for proof in proofs]
+        joined = JoinedProofs(forms, simpler_lemmas(bench, proofs) if shorter else {}, shared)
         explain_lemmas(bench, joined, prune=shorter)
         version = bench.read((with_fewer_definitions(bench, joined) if shorter else joined.module()).text())
         version = finish(version) if shorter and not version.errors else version
