@@ -82,3 +82,4 @@ def test_a_long_command_is_read_back() -> None:
 def test_a_comment_goes_with_its_lemma_unless_a_person_has_changed_it(more: str, stays: bool) -> None:
     editor = ModuleEditor(f"---- MODULE M ----\n\\* Needed for Go to preserve Safe.{more}\nL == TRUE\n====")
     assert ("Needed" in editor.apply([editor.remove(editor.tree.units[0])])) == stays
+    assert ("for Go" in editor.apply(editor.rename_in_comments({"Go": "Run"}))) == stays

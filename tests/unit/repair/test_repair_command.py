@@ -127,9 +127,7 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     edit(spec, ("Leave", "Exit"), ("====", "Known == DOMAIN pc = Proc\n===="))
     edit(configuration, ("Plain", "Plain Known"))
     assert verify("infer", "Lock.tla", "--write", "LockProof.tla").returncode == 0
-    assert (
-        "KnownHolds" in generated.read_text() and "\\* Reviewed.\nLEMMA Inductive" in generated.read_text()
-    )
+    assert "KnownHolds" in generated.read_text() and "\\* Reviewed.\nLEMMA Inductive" in generated.read_text()
     assert verify("all").returncode == 0
 
 

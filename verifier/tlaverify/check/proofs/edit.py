@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import accumulate
@@ -11,6 +11,7 @@ from typing import Final
 
 from tlaverify.check.proofs.comments import is_generated_comment
 from tlaverify.check.proofs.draft import Draft, StepsProof, lines
+from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.deep import deeply
 from tlaverify.language.syntax import ast
@@ -118,6 +119,13 @@ class ModuleEditor:
         edit = self.replace(self.start_with_comment(node), self.end(node))
         spare = self.text.endswith("\n\n", 0, edit.start) and self.text.startswith("\n", edit.end)
         return Edit(edit.start, edit.end + spare, edit.text)
+
+    def rename_in_comments(self, names: Mapping[str, str]) -> Iterator[Edit]:
+        """Keep the generated comments true after a renaming."""
+        for start, end in self._comments:
+            new = renamed_text(old := self.text[start:end], names)
+            if new != old and is_generated_comment(old) and is_generated_comment(new):
+                yield Edit(start, end, new)
 
     def remove_items(self, items: Sequence[ast.Node], gone: Collection[int]) -> Iterator[Edit]:
         """Remove the items with these indices, and their separators.  At least one item must remain."""

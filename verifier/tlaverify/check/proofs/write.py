@@ -54,7 +54,7 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
     parsed = parse_module(proof := Source("", generated))
     last = parsed.units[-1]
     assert isinstance(last, ast.Theorem) and last.proof is not None
-    first, start = _offset(proof, parsed.units[0].span.line, 1), _offset(proof, last.span.line, 1)
+    first, start = _offset(proof, parsed.extends[-1][1].end_line + 1, 1), _offset(proof, last.span.line, 1)
     middle = _offset(proof, last.proof.span.line, 1)
     lemmas, statement = generated[first:start].strip(), generated[start:middle]
     steps = generated[middle : _offset(proof, last.proof.span.end_line, last.proof.span.end_column)].rstrip()

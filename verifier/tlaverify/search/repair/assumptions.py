@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.term import free_name
 from tlaverify.language.syntax import ast
@@ -24,7 +25,8 @@ def with_assumptions(
     for formula in formulas if version.module.theorems else ():
         taken = {"Assumption", *version.module.scope.names}
         name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
-        trial = bench.edited(version, [version.editor.before(first, f"ASSUME {name} == {formula}\n")])
+        origin = f"\\* {Comment.ASKED}\n" if version.generated else ""
+        trial = bench.edited(version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")])
         if not trial.readable and any(error.code == "syntax" for error in trial.errors):
             raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
         if trial.readable and len(_assumed(trial)) > len(_assumed(version)):

@@ -123,7 +123,8 @@ def renaming(editor: ModuleEditor, names: Mapping[str, str], qualifier: str = ""
     Bound variables keep their names.
     """
     free = (o for o in occurrences(editor) if o.binder is None and o.qualifier == qualifier)
-    return (o.renamed(names[o.name]) for o in free if o.name in names)
+    yield from (o.renamed(names[o.name]) for o in free if o.name in names)
+    yield from () if qualifier else editor.rename_in_comments(names)
 
 
 @dataclass(frozen=True, slots=True)
