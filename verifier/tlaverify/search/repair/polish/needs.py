@@ -107,8 +107,9 @@ class _Needs:
 
     def drop_weaker_types(self) -> None:
         """Each search takes just the types that it needs, but the module should prove them once."""
-        joined, steps = self._joined, self._invariant.preserved
-        for weak, strong in permutations([name for name in steps if name in joined.types], 2):
+        joined = self._joined
+        for weak, strong in permutations([n for n in self._invariant.preserved if n in joined.types], 2):
+            steps = self._invariant.preserved
             if weak in joined.above and {weak, strong} <= steps.keys():
                 is_circular = f"{weak}'" in _claim(steps[strong])[0]
                 claim = f"{strong} => {weak}", ByProof((), (strong, weak))
