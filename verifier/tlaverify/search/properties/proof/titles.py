@@ -1,0 +1,90 @@
+"""Names and comments that say what the parts of a temporal proof are for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Kind, Level, Term
+from tlaverify.search.infer.clauses.nouns import camel
+from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
+from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
+from tlaverify.search.properties.reduction import Reduced
+
+
+def property_title(formula: Term) -> str:
+    return (
+        camel(formula.op.name) if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED else ""
+    ) or "Goal"
+
+
+def part_title(title: str, part: PropertyPart) -> str:
+    return title + {Initially: "Init", Always: "Safety", Liveness: "Liveness"}[type(part.claim)]
+
+
+def subject_of(term: Term) -> str:
+    """The first action that the term names, or else its first variable."""
+    symbols = symbols_in(term)
+    actions = (s for s in symbols if s.kind is Kind.DEFINED and s.level is Level.ACTION)
+    return next((camel(s.name) for s in (*actions, *(s for s in symbols if s.kind is Kind.VARIABLE))), "")
+
+
+def sketch(part: Reduced) -> str:
+    """A comment for the proof of a liveness part; empty for other parts."""
+    components = part.ranking.components if part.ranking else ()
+    actions = dict.fromkeys(subject_of(c.fair.taken) for c in components if isinstance(c, Helpful))
+    return Comment.SKETCH.format(names) if (names := ", ".join(filter(None, actions))) else ""
+
+
+def fact_title(component: Component) -> str:
+    """A name for the component's conclusion."""
+    return _titles(component)[1]
+
+
+def _titles(component: Component) -> tuple[str, str]:
+    """Names for the premise and for the conclusion."""
+    if isinstance(component, Helpful):
+        if component.fair.taken == FALSE:
+            return "RegionStable", "RegionAvoided"
+        action = subject_of(component.fair.taken)
+        return f"{action}Waits", action + ("Disabled" if component.case == TRUE else "Unhelpful")
+    if isinstance(component, Position):
+        return f"{subject_of(component.queue)}Advances", f"{subject_of(component.queue)}Stalled"
+    subject = "Rank" if isinstance(component, Measure) else subject_of(component.conclusion)
+    return subject + ("Monotone" if isinstance(component, Monotone) else "NeverGrows"), f"{subject}Fixed"
+
+
+def with_titles(
+    units: Iterable[ModuleUnit], title: str, parts: Sequence[Reduced], steps: Mapping[Term, str], goal: str
+) -> Iterator[ModuleUnit]:
+    """Describe the premises: ``steps`` names those about steps, and ``goal`` the others."""
+    comment = Comment.COVERED if any(part.ranking for part in parts) else Comment.IMPLIES
+    notes = {goal: (f"{title}Inv", comment.format(title))}
+    for part in parts:
+        notes.update(zip((steps[step] for step in part.steps), _step_notes(title, part), strict=True))
+    for unit in units:
+        own, said = notes.get(unit.name, (unit.title, unit.comment))
+        yield replace(unit, title=own, comment=said)
+
+
+def _step_notes(title: str, part: Reduced) -> Iterator[tuple[str, str]]:
+    if part.ranking is not None:
+        if part.ranking.kept:
+            yield "StaysPending", Comment.KEPT.format(title)
+        for component in part.ranking.components:
+            comment = Comment.RANK.format(title)
+            if isinstance(component, Helpful):
+                action = subject_of(component.fair.taken)
+                comment = Comment.HELPFUL.format(action) if action else Comment.KEPT.format(title)
+            elif isinstance(component, Position):
+                comment = Comment.POSITION.format(title, subject_of(component.queue))
+            yield _titles(component)[0], comment
+    elif part.mapped:
+        yield from (
+            (f"{camel(m.action.name)}Refines", Comment.MAPPED.format(m.action.name)) for m in part.mapped
+        )
+    else:
+        yield from ((f"{title}Step", Comment.STEP.format(title)) for _ in part.steps)
