@@ -135,7 +135,9 @@ def main(folder: Path, only: Sequence[str]) -> int:
             before = os.times()
             ran = subprocess.run(words, capture_output=True, text=True, check=False)
             after = os.times()
-            steps = re.search(r"is false in a reachable state, (after \d+ steps?|an initial one)", ran.stdout)
+            steps = re.search(
+                r"is false in a reachable state, (after \d+ steps?|before any step)", ran.stdout
+            )
             said = steps[1] if steps and ran.returncode == 10 else f"exit {ran.returncode}"
             agreed = trace.exists() and confirmed(trace, folder)
             wrong += not (steps and agreed)

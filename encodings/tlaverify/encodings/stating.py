@@ -87,7 +87,7 @@ def apply_hint(hint: Hint | None, sequents: Sequence[Sequence[Term]]) -> list[St
     if len(hint.used) == len(sequents):
         return [Stating(used, hint.known) for used in hint.used]
     if hint.known is None:
-        raise Unencodable("the hint is for another number of sequents")
+        raise Unencodable("the hint has the wrong number of sequents")
     some = frozenset[str]().union(*hint.used)
     return [Stating(some & digests_of(hypotheses), hint.known) for hypotheses in sequents]
 

@@ -87,7 +87,7 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
     if len(node.path) == 1 and first.name in BUILTIN_ARITY:
         raise refuse(
             "not-a-definition",
-            f"`{first.name}` belongs to the language and has no definition",
+            f"`{first.name}` is built in and has no definition",
             scope,
             node.span,
             hints=("leave it out: its meaning is always known",),
@@ -115,8 +115,5 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
     ):
         return entry.data
     raise refuse(
-        "not-a-definition",
-        f"`{first.name}` is not defined by a definition, so DEF cannot expand it",
-        scope,
-        node.span,
+        "not-a-definition", f"`{first.name}` is not a definition, so DEF cannot expand it", scope, node.span
     )

@@ -37,7 +37,7 @@ def test_the_nearest_file_counts(tmp_path):
         ("jobs = 0", "jobs: must be at least 1"),
         ("jobs = true", "whole number"),
         ("budget = -1", "must be positive"),
-        ("budget = 'x'", "a number is needed"),
+        ("budget = 'x'", "expected a number"),
         ("colour = true", "there is no such setting"),
         ("paths = 'specs'", "a list of paths"),
         ("paths = ['..']", "leaves the project"),

@@ -53,5 +53,5 @@ def test_explain_says_it_too(
     (tmp_path / "Lock.tla").write_text(MODULE, encoding="utf-8")
     assert run(["explain", "Lock!Kept", "--jobs", "1"]) == 10
     said = capsys.readouterr().out
-    assert "the state before is not reachable" in said
+    assert "the starting state is unreachable" in said
     assert "hint: verify infer Lock.tla --property Mutex" in said

@@ -29,7 +29,7 @@ THEOREM Nobody == Spec => []NeverServed
 ====
 """
 
-WHERE = "in the instances that were listed (Client = {c1, c2})"
+WHERE = "in the instances explored (Client = {c1, c2})"
 IDLE = [f"Serve never happens {WHERE}", f"Look never changes anything {WHERE}"]
 ALONE = ("--json", "--jobs", "1", "--cache-dir", "cache")
 

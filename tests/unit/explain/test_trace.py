@@ -94,7 +94,7 @@ def test_a_counterexample_to_induction_may_begin_where_nothing_leads(find: Find)
     )
     found = find(body, step=True)
     assert found.reached is False and found.trace is None
-    assert "the state before is not reachable" in "\n".join(found.lines())
+    assert "the starting state is unreachable" in "\n".join(found.lines())
 
 
 STEPS = """EXTENDS Naturals

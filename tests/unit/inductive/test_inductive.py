@@ -334,7 +334,7 @@ def test_vacuous_proofs_are_not_green(capsys: Capture) -> None:
         (("--lemma", "THEOREM == TRUE"), "THEOREM is a keyword"),
         (("--lemma", "PTL == TRUE"), "PTL is defined in module TLAPS"),
         (("--lemma", "A == TRUE", "--lemma", "A == locked"), "an earlier lemma"),
-        (("--invariant", "Inv", "--write", "Naturals.tla"), "a module of the library"),
+        (("--invariant", "Inv", "--write", "Naturals.tla"), "a library module"),
         (("--invariant", "Inv", "--write", "elsewhere/Lock.tla"), "a module of the specification"),
     ],
 )

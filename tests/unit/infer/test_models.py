@@ -168,7 +168,7 @@ def test_what_no_solver_understands_is_inductive_in_instances(
         == 11
     )
     said = " ".join(capsys.readouterr().out.split())
-    assert "NoneLost is inductive in all instances that were looked at (up to 3 for Chore)" in said
+    assert "NoneLost is inductive in all instances examined (up to 3 for Chore)" in said
 
 
 def test_a_system_with_few_states_is_proved_state_by_state(

@@ -265,7 +265,7 @@ def test_diff_says_it_in_words(workspace):
     assert done.returncode == 13
     assert "Pairs!Swap/goal is proved by z3 " in done.stdout
     assert ", was z3 0." in done.stdout
-    assert "Lock!Keep!<1>1/goal is another obligation now, and proved" in done.stdout
+    assert "Lock!Keep!<1>1/goal is now a different obligation, and proved" in done.stdout
 
 
 def test_a_new_theorem_that_rests_on_an_open_one_is_a_regression(workspace):

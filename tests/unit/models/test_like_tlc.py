@@ -127,7 +127,7 @@ def test_actions(folder: Folder, action: str, replacement: str, outcome: str) ->
         ("y' = (x * 65536 * 65536) % 2", "more than 32 bits"),
         ("y' = IF \\E n \\in Nat : n > x THEN 0 ELSE 1", "TLC cannot enumerate an infinite set"),
         ("y' = CHOOSE n : n \\in {x}", "CHOOSE without a set"),
-        ("y' = Len(ToString(0..x)) % 2", "may have another text in TLC"),
+        ("y' = Len(ToString(0..x)) % 2", "may differ in TLC"),
     ],
 )
 def test_a_difference_from_tlc_has_a_warning(folder: Folder, action: str, warning: str) -> None:
@@ -232,7 +232,7 @@ def test_more_strong_fairness_than_tlc_handles_has_a_warning(
     body = f"VARIABLE x\nNext == x' = 1\nSpec == x = 0 /\\ [][Next]_x /\\ {fairness}\nLive == <>(x = 1)"
     folder.module("M", body, "SPECIFICATION Spec PROPERTY Live")
     assert folder.verify("ledger update") == 0
-    assert ("conditions of strong fairness" in folder.output) == warned
+    assert ("strong fairness conditions" in folder.output) == warned
 
 
 @pytest.mark.parametrize(

@@ -26,7 +26,7 @@ THEOREM Safe == Spec => []Ok
         ("02", "Lift", 10, "NotFull is false"),
         ("03", "Fare", 10, "applied to 0"),
         ("04", "Dice", 10, "Double is false"),
-        ("05", "Ladder", 11, "TLC would check another model"),
+        ("05", "Ladder", 11, "TLC would check a different model"),
         ("06", "Scale", 11, "not known whether ASSUME line 6 holds"),
         ("07", "Choir", 11, "nothing gives song' a value"),
         ("11", "Draw", 10, "RandomSubset is one fixed value"),

@@ -12,8 +12,8 @@ from tlaverify.obligations.recursion import Unfolding
 
 Make = Callable[..., Any]
 
-NOTHING = "nothing was found that gets smaller with each call"
-EACH_OTHER = "it and another operator call each other"
+NOTHING = "no decreasing measure was found"
+EACH_OTHER = "it is mutually recursive"
 OWN_VALUE = "an argument of a recursive call contains a recursive call"
 AS_A_WHOLE = "it is used as a whole, not only applied"
 

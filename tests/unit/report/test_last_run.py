@@ -78,7 +78,7 @@ def test_a_report_says_that_the_modules_have_changed(verify: Verify, project: Pa
     output = json.loads(done.stdout)
     assert [d["code"] for d in output["diagnostics"]] == ["last-run"]
     assert output["diagnostics"][0]["notes"] == [
-        "changed or deleted: specs/Small.tla", f"the run read texts with digest {before}",
+        "changed or deleted: specs/Small.tla", f"the run read files with digest {before}",
     ]  # fmt: skip
     assert output["summary"]["refuted"] == 1, "what the run came to, not what holds now"
     page = (project / "page.html").read_text()

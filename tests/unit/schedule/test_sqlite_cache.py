@@ -110,7 +110,7 @@ def test_foreign_database_and_other_formats(tmp_path: Path) -> None:
     cache = SqliteCache(tmp_path)
     cache.open()
     cache.put("k", UNSAT)
-    assert "not a cache of this program" in cache.warnings[0]
+    assert "not a tlaverify cache" in cache.warnings[0]
     cache.close()
     newer = sqlite3.connect(tmp_path / "outcomes-2.sqlite")
     newer.executescript(f"PRAGMA user_version = {FORMAT + 1};")

@@ -16,7 +16,7 @@ def warnings(tmp_path: Path, body: str) -> list[tuple[str, int]]:
 
 def test_a_field_that_differs_in_capitals(tmp_path: Path) -> None:
     body = "R == [maxBal: {1}]\nS == {[maxBal |-> 1]}\nF(m) == m.maxbal"
-    assert warnings(tmp_path, body) == [("the field `maxbal` differs from another only in its capitals", 4)]
+    assert warnings(tmp_path, body) == [("the field `maxbal` differs from another only in case", 4)]
 
 
 def test_a_field_that_no_record_has(tmp_path: Path) -> None:

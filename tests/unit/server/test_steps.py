@@ -59,7 +59,7 @@ def taken(editor: Editor, uri: str, line: int, title: str) -> str:
         (12, "Prove each conjunct of the goal by itself", ["<2>1. Low", "<2>2. High", "<2> QED"]),
         (13, "Assume what the goal assumes", ["SUFFICES ASSUME  NEW n \\in Nat", "PROVE   6 < n + a"]),
         (17, "Use Either: a case for each disjunct", ["<2>1. CASE b = 1", "<2>2. CASE b = 2"]),
-        (18, "Prove a = 7, should the rest of the goal be false", ["SUFFICES ASSUME  a # 8", "PROVE "]),
+        (18, "Prove a = 7, assuming the rest of the goal is false", ["SUFFICES ASSUME  a # 8", "PROVE "]),
         (12, "Find a proof of this step", ["BY Big DEF "]),
     ],
 )
@@ -143,7 +143,7 @@ def test_definitions_are_renamed_in_all_modules(edit: Edit, tmp_path: Path) -> N
     assert edited(more, changes[(tmp_path / "More.tla").as_uri()]) == more.replace("Low", "Under")
     for taken_name in ("High", "S", "8"):
         editor.send({"id": 800, "method": "textDocument/rename", "params": {**place, "newName": taken_name}})
-        assert "means something here already" in str(editor.until(lambda m: m.get("id") == 800)["error"])
+        assert "already in use" in str(editor.until(lambda m: m.get("id") == 800)["error"])
     editor.send(
         {
             "id": 801,
@@ -151,4 +151,4 @@ def test_definitions_are_renamed_in_all_modules(edit: Edit, tmp_path: Path) -> N
             "params": {"textDocument": {"uri": uri}, "position": {"line": 1, "character": 10}},
         }
     )
-    assert "can be given another name" in str(editor.until(lambda m: m.get("id") == 801)["error"])
+    assert "can be renamed" in str(editor.until(lambda m: m.get("id") == 801)["error"])

@@ -81,7 +81,7 @@ def test_a_constant_may_stand_for_another(tmp_path: Path) -> None:
         ("INIT Init\nINIT Other", "INIT occurs twice", 2),
         ("SPECIFICATION Spec Other", "expected a keyword such as CONSTANTS, found Other", 1),
         ("CONSTANT\nN = {1, 2", "expected , or }, found the end", 2),
-        ("\n(* (* *)", "this comment does not end", 2),
+        ("\n(* (* *)", "unterminated comment", 2),
         ("INVARIANT A ; B", "unexpected ;", 1),
         ("CONSTANT N = ;", "unexpected ;", 1),
         ("CHECK_DEADLOCK no", "expected TRUE or FALSE, found no", 1),

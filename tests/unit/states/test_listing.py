@@ -96,7 +96,7 @@ def test_many_disjunctions_in_turn(listed: Listed) -> None:
         ("x' = 1 /\\ y' = x + \"a\"", 'x + "a"', 7),
         ("x' > 1 /\\ y' = 0", "`1 < x'`", 7),
         ("x' = JavaTime /\\ y' = 0", "depends on the run", 7),
-        ("x' = <<1>> /\\ y' = (LET r == x' IN r.a)", "operator to values of a wrong kind", 7),
+        ("x' = <<1>> /\\ y' = (LET r == x' IN r.a)", "operator to values of the wrong kind", 7),
     ],
 )
 def test_what_cannot_be_listed_is_reported_with_its_line(

@@ -117,7 +117,7 @@ def test_unicode_text_columns() -> None:
 
 @pytest.mark.parametrize(
     ("text", "message"),
-    [("A == 1 (* open", "comment does not end"), ('A == "open\nB == 1', "string does not end")],
+    [("A == 1 (* open", "unterminated comment"), ('A == "open\nB == 1', "unterminated string")],
 )
 def test_unclosed(text: str, message: str) -> None:
     diagnostic = refusal(text)

@@ -95,9 +95,9 @@ def test_instances_and_several_boxes(load: Load) -> None:
 @pytest.mark.parametrize(
     ("spec", "why"),
     [
-        ("Init /\\ []Inv", "says nothing of steps"),
+        ("Init /\\ []Inv", "has no next-state relation"),
         ("[][Next]_x", "initial"),
-        ("Init /\\ <>Inv", "says nothing of steps"),
+        ("Init /\\ <>Inv", "has no next-state relation"),
         ("\\EE y : (y = x /\\ [][Next]_x)", "neither"),
     ],
 )

@@ -76,7 +76,7 @@ class ClaimSearch:
         count = f"{'all' if coverage.complete else 'the first'} {coverage.states} reachable states"
         holds = f"{goal} holds in {count} of a small instance"
         if self.reached is False:
-            return f"the state before is not reachable: a stronger invariant can exclude it ({holds})"
+            return f"the starting state is unreachable: a stronger invariant can exclude it ({holds})"
         return holds
 
 

@@ -140,7 +140,7 @@ def let(defs: Sequence[LetDef], body: Term) -> Term:
         return body
     variables = [d.symbol for d in defs]
     if any(not d.body.free.isdisjoint(variables[n + d.recursive :]) for n, d in enumerate(defs)):
-        raise ScopeError("a definition of a LET is used before it is made")
+        raise ScopeError("a LET operator is used before it is defined")
     used = body.free.union(*(d.body.free for d in defs))
     symbols = _names(variables, used, rigid=False)
     names = {v: ref(s) for v, s in zip(variables, symbols, strict=True)}

@@ -101,7 +101,7 @@ def _problem(term: Term) -> str | None:
     """What is wrong with the outermost node of a term."""
     takes_operators = isinstance(term, Apply) and not _is_builtin(term)
     if not takes_operators and any(map(is_operator, children(term))):
-        return "an operator stands where a value is needed"
+        return "an operator is used as a value"
     if isinstance(term, Apply):
         if term.args and len(term.args) != term.op.arity:
             return "wrong number of arguments"

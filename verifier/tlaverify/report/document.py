@@ -23,7 +23,7 @@ INTERRUPTED: Final = "interrupted"
 _MAX_NEXT: Final = 10
 """A failing module has a suggestion for each step, but a reader acts on the first few."""
 _FALLBACKS: Final = {
-    Exit.INTERRUPTED: "ask again for what is not checked, with more time or a smaller selection",
+    Exit.INTERRUPTED: "retry the unchecked parts, with more time or a smaller selection",
     Exit.NOTHING: "name a module, a theorem or a model that exists",
 }
 _COMMAND: Final = re.compile(

@@ -82,7 +82,7 @@ class Cvc5Engine:
                 break
             name = str(command.getCommandName())
             if name not in _ALLOWED:
-                raise RuntimeError(f"the query holds the command {name}")
+                raise RuntimeError(f"the query contains the command {name}")
             output = str(command.invoke(solver, names)).strip()
             if output:
                 raise RuntimeError(output)

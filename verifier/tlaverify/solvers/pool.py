@@ -308,7 +308,7 @@ class Pool:
             if job is None or worker not in self._workers:
                 continue
             if now > worker.deadline and not worker.connection.poll():
-                if not self._remove(worker, Death.HANG, "no sign of life", again):
+                if not self._remove(worker, Death.HANG, "not responding", again):
                     yield job
             elif self._memory and (resident(worker.process.pid or 0) or 0) > self._memory:
                 detail = f"more than {self._memory} MiB"

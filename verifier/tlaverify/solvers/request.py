@@ -81,10 +81,10 @@ def why_invalid(text: str) -> str:
     change the question that the solver answers.
     """
     if "\0" in text:
-        return "the query holds a NUL character"
+        return "the query has a NUL character"
     command = FORBIDDEN.search(text)
     if command:
-        return f"the query holds the command {command.group().strip()!r}"
+        return f"the query contains the command {command.group().strip()!r}"
     try:
         text.encode("utf-8")
     except UnicodeEncodeError:

@@ -39,10 +39,10 @@ def find_order(params: Sequence[Symbol], calls: Sequence[Call], finite: Symbol |
         if all(_is_smaller_set(a, p, c) for a, c in zip(given, calls, strict=True)):
             if finite is not None:
                 return ByInclusion(p, finite)
-            unknown = f"whether {p.name} is finite cannot be said: the module does not extend FiniteSets"
+            unknown = f"whether {p.name} is finite cannot be expressed: the module does not extend FiniteSets"
     found = _number(params, calls)
     if found is None:
-        raise NotWellFounded(unknown or "nothing was found that gets smaller with each call")
+        raise NotWellFounded(unknown or "no decreasing measure was found")
     return found
 
 

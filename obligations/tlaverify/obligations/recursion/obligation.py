@@ -162,7 +162,7 @@ def _operator(
         and distributor.reaches(Apply(t.op), origin)
         for t in subterms(body)
     ):
-        return _unused(symbol.name, "it and another operator call each other")
+        return _unused(symbol.name, "it is mutually recursive")
     if any(isinstance(t, Lambda) and distributor.reaches(t, symbol) for t in subterms(body)):
         return _unused(symbol.name, "it is called inside an operator that is passed on")
     body = specialiser.specialise(body)

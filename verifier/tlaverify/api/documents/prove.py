@@ -49,7 +49,7 @@ def prove_exit(result: ProveResult) -> Exit:
 
 
 def prove_document(result: ProveResult) -> Document:
-    why = INTERRUPTED if result.interrupted else "an error has ended the search"
+    why = INTERRUPTED if result.interrupted else "an error stopped the search"
     return Document(
         schema="prove",
         exit=prove_exit(result),

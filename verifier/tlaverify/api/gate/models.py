@@ -28,7 +28,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
 from tlaverify.models.states.tlc.find import module_for
 
-SKIP: Final = "if this model is not meant to be checked, name it in the setting skip_models"
+SKIP: Final = "if this model is not meant to be checked, add it to the skip_models setting"
 
 
 @dataclass

@@ -30,7 +30,7 @@ class Refusal(Enum):
 
     UNRELIABLE = "the run was interrupted, or had an internal error"
     FALSE = "a property is false"
-    REGRESSED = "the new ledgers would promise less"
+    REGRESSED = "the new ledgers would be weaker"
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,7 +134,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
         yield from _remove_gone_modules(work, written)
         yield from _write_models(work)
     except OSError as error:
-        raise UsageProblem(f"cannot write the ledgers: {error}", f"they stand in {work.folder}") from None
+        raise UsageProblem(f"cannot write the ledgers: {error}", f"they are in {work.folder}") from None
 
 
 def _refuse_newer_formats(work: GateRun, names: Sequence[str]) -> None:

@@ -241,7 +241,7 @@ class _Comparison:
         elif listed.verdict != line.verdict:
             yield Change("", name, f"{name} is {line.verdict}, was {listed.verdict}")
         elif not same:
-            yield Change("", name, f"{name} is another obligation now, and {line.verdict}")
+            yield Change("", name, f"{name} is now a different obligation, and {line.verdict}")
 
     def _versions(
         self, before: dict[str, ObligationLine], after: dict[str, ObligationLine]

@@ -91,7 +91,7 @@ def confirm(
     """
     proofs = [_Proof(o, r, r.verdict) for o, r in proved if isinstance(r.verdict, Proved)]
     if len(proofs) < len(proved):
-        raise ValueError("only what is proved can be confirmed")
+        raise ValueError("only proved results can be confirmed")
     solved = [proof for proof in proofs if proof.proved.solver != _TRIVIAL]
 
     def again(chosen: Sequence[_Proof], **changes: tuple[str, ...]) -> None:

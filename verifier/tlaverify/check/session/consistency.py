@@ -100,7 +100,7 @@ def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> 
         f"the assumptions of {what} contradict one another, so they prove anything",
         (place, *marks),
         notes=(f"{names} {_cannot(len(facts))}",),
-        hints=("such a proof is worth nothing: make the assumptions satisfiable",),
+        hints=("such a proof is vacuous: make the assumptions satisfiable",),
     )
 
 

@@ -60,7 +60,7 @@ def exit_for(
     nothing     whether there was nothing to check.
     failed      whether a result is refuted, or an error.
     incomplete  whether a proof is unknown or missing, or depends on an unproved theorem.
-    internal    whether a defect of this program occurred, apart from those found while reading the modules.
+    internal    whether a bug in this program occurred, apart from those found while reading the modules.
     """
     held = {
         Exit.INTERRUPTED: interrupted,

@@ -162,7 +162,7 @@ def _declares(file: Path, name: str) -> bool:
 def _outside(file: Path) -> Diagnostic:
     return Diagnostic(
         "outside-roots",
-        f"{file} is a link that leaves the project: {_real(file)}",
+        f"{file} links outside the project: {_real(file)}",
         (Annotation(Place(str(file), 1, 1, 1, 1)),),
         hints=("name the file itself on the command line",),
     )

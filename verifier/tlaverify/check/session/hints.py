@@ -97,5 +97,5 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
             continue
         if claimed is not None and claimed.trace is not None:
             headline = trace_headline(claimed.trace)
-            out.append(f"hint: {headline}; verify explain '{info.name}!{theorem.id}' shows the way there")
+            out.append(f"hint: {headline}; verify explain '{info.name}!{theorem.id}' shows the trace")
     return out

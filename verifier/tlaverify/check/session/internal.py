@@ -1,4 +1,4 @@
-"""Report a defect of this program: details go to a report file, and the user sees no stack trace."""
+"""Report a bug in this program: details go to a report file, and the user sees no stack trace."""
 
 from __future__ import annotations
 
@@ -45,5 +45,5 @@ def internal_error(error: BaseException, doing: str) -> Diagnostic:
         "internal",
         f"{doing}: {kind}{f': {what}' if what else ''}",
         notes=(note,),
-        hints=("this is a defect of tlaverify, not of your module; it makes nothing count as proved",),
+        hints=("this is a bug in tlaverify, not in your module; it never counts as a proof",),
     )

@@ -69,8 +69,8 @@ def require_generated(path: Path) -> None:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
     head, mark, digest = data.decode("utf-8", "replace").rpartition(_MARK)
     if not mark or digest.strip() != _digest(head):
-        what = "was changed since verify wrote it" if mark else "was not written by verify"
-        raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one away")
+        what = "has changed since verify wrote it" if mark else "was not written by verify"
+        raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one")
 
 
 def write_generated(path: Path, text: str) -> None:

@@ -57,5 +57,5 @@ def _describe_error(theorem: TheoremRun, counterexample: tuple[str, ...]) -> Dia
         f"{theorem.outline.id} was proved, but it is false",
         (Annotation(theorem.outline.head),),
         notes=shown if counterexample else ("its statement evaluates to FALSE",),
-        hints=("this is a defect of tlaverify: do not rely on this proof, and please report the module",),
+        hints=("this is a bug in tlaverify: do not rely on this proof, and please report the module",),
     )

@@ -182,7 +182,7 @@ class _TrialJob:
             self._prior.append(record_death(self._current, how, detail))
             self._current = None
         if self._deaths >= MAX_DEATHS:
-            verdict = Unknown(f"the worker did not survive it: {death(how, detail)[1]}")
+            verdict = Unknown(f"the worker crashed: {death(how, detail)[1]}")
             self._settle(trial_of(self._left[0], Report(verdict, tuple(self._prior), 0.0)))
         return bool(self._left)
 

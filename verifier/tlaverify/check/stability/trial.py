@@ -60,7 +60,7 @@ class Trial:
     by      the pass that solved it; empty if none did.
     units   the resource units that each solver used, over all passes.
     share   the largest fraction of its budget that an unsat query used; near 1, the budget almost ran out.
-    error   a defect of this program that prevented an answer.
+    error   a bug in this program that prevented an answer.
     """
 
     variant: Variant

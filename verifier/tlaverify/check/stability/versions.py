@@ -48,7 +48,7 @@ def install_z3(wanted: str, folder: Path, announce: Callable[[str], None] | None
     Raises VersionProblem.
     """
     if not _VERSION.fullmatch(wanted):
-        raise VersionProblem(f"{wanted!r} is not a version: digits and points are needed, 4.13")
+        raise VersionProblem(f"{wanted!r} is not a version: use digits and dots, as in 4.13")
     python = ".".join(map(str, sys.version_info[:2]))
     home = folder / f"z3-{wanted}-python{python}"
     installed = _probe_version(home)

@@ -12,7 +12,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, Writer
 
 _MAX_GOAL_CHARS: Final = 40
 
-NONE_FOUND: Final = "no condition in terms of the module was found that says when it fails"
+NONE_FOUND: Final = "could not describe when it fails in the module's terms"
 
 
 def condition_lines(condition: Condition | None, width: int) -> list[str]:

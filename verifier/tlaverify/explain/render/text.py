@@ -33,7 +33,7 @@ def reading_lines(reading: Reading, width: int = WIDTH) -> list[str]:
         out += ["", "  state after", *changes(layout, reading.before, reading.after)]
     why = list(why_lines(reading.reasons, layout))
     if why:
-        title = "what is false in the state after" if reading.inductive else "what is false"
+        title = "what is false in the next state" if reading.inductive else "what is false"
         out += ["", f"  {title}", *why]
     return [*out, *undecided_lines(reading, width)]
 
@@ -62,7 +62,7 @@ def headline(reading: Reading) -> str:
         return f"{_forgotten(reading, reading.forgotten)}, so {they} may be anything after it"
     if not reading.inductive:
         place = "in this step" if reading.stepwise else "here"
-        return f"does not follow: all that is assumed holds {place}, and the goal does not"
+        return f"does not follow: all assumptions hold {place}, and the goal does not"
     goal = next((reading.layout().formula(r.term) for r in reading.reasons if r.primed and not r.holds), "")
     assumed = _join_names(sorted(reading.assumed, key=lambda name: name != goal))
     if assumed == goal:
@@ -117,7 +117,7 @@ def _join_names(names: Sequence[str]) -> str:
         return "what is assumed"
     if len(short) == 1 or len(names) <= 3:
         return enumerated(short)
-    return f"{short[0]} and all else that is assumed"
+    return f"{short[0]} and all other assumptions"
 
 
 def section(layout: Layout, title: str, values: Values) -> Iterator[str]:

@@ -225,7 +225,7 @@ class _Writer:
             config += [f"PROPERTY {held}", f"PROPERTY {wanted}"]
         else:
             config += [f"INVARIANT {self.assumed}", f"INVARIANT {self.goal}"]
-        warning = "" if -_MAX_INT <= low <= high <= _MAX_INT else "TLC cannot read numbers from 2^31 on"
+        warning = "" if -_MAX_INT <= low <= high <= _MAX_INT else "TLC cannot read numbers >= 2^31"
         text = "\n".join(_collapse_blank_lines([*lines, "===="])) + "\n"
         return TlcModule(text, "\n".join(config) + "\n", warning)
 

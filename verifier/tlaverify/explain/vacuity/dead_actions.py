@@ -69,7 +69,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         what = "never changes anything" if does else "never happens"
         yield Diagnostic(
             IDLE,
-            f"{name} {what} in the instances that were listed{_constants(instance)}",
+            f"{name} {what} in the instances explored{_constants(instance)}",
             (Annotation(place),),
             "note",
             hints=("check its guard; the proofs are valid in any case",),

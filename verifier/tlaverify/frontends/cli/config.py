@@ -162,7 +162,7 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
 def _inside(file: Path, key: str, value: object) -> list[str]:
     """The paths in the configuration file.  They are relative to the file, and must be inside its folder."""
     if not isinstance(value, list) or not all(isinstance(v, str) for v in value):
-        raise UsageProblem(f"{file.name}: {key}: a list of paths is needed", code="configuration")
+        raise UsageProblem(f"{file.name}: {key}: expected a list of paths", code="configuration")
     base = file.parent.resolve()
     out = []
     for text in value:
@@ -208,11 +208,11 @@ def _apply(
 def _integer(least: int) -> Callable[[object], int]:
     def convert(value: object) -> int:
         if isinstance(value, bool) or not isinstance(value, int | str):
-            raise ValueError(f"a whole number is needed, not {value!r}")
+            raise ValueError(f"expected a whole number, not {value!r}")
         try:
             number = int(value)
         except ValueError:
-            raise ValueError(f"a whole number is needed, not {value!r}") from None
+            raise ValueError(f"expected a whole number, not {value!r}") from None
         if number < least:
             raise ValueError(f"must be at least {least}, not {number}")
         return number
@@ -222,11 +222,11 @@ def _integer(least: int) -> Callable[[object], int]:
 
 def _positive(value: object) -> float:
     if isinstance(value, bool) or not isinstance(value, int | float | str):
-        raise ValueError(f"a number is needed, not {value!r}")
+        raise ValueError(f"expected a number, not {value!r}")
     try:
         number = float(value)
     except ValueError:
-        raise ValueError(f"a number is needed, not {value!r}") from None
+        raise ValueError(f"expected a number, not {value!r}") from None
     if not 0 < number < float("inf"):
         raise ValueError(f"must be positive, not {value}")
     return number
@@ -243,15 +243,15 @@ def _share(value: object) -> float:
             raise ValueError
         share = float(text) / (100 if percent else 1)
     except ValueError:
-        raise ValueError(f"a share is needed, such as 5%, not {value!r}") from None
+        raise ValueError(f"expected a percentage such as 5%, not {value!r}") from None
     if not 0 <= share <= 1:
-        raise ValueError(f"a share between 0% and 100% is needed, not {value}")
+        raise ValueError(f"expected a value from 0% to 100%, not {value}")
     return share
 
 
 def _path(value: object) -> Path:
     if not isinstance(value, str | Path) or not str(value):
-        raise ValueError(f"a path is needed, not {value!r}")
+        raise ValueError(f"expected a path, not {value!r}")
     return Path(value)
 
 
@@ -262,13 +262,13 @@ def _flag(value: object) -> bool:
         return True
     if isinstance(value, str) and value.lower() in ("0", "false", "no", "off"):
         return False
-    raise ValueError(f"true or false is needed, not {value!r}")
+    raise ValueError(f"expected true or false, not {value!r}")
 
 
 def _names(value: object) -> tuple[str, ...]:
     parts = value.split(",") if isinstance(value, str) else value
     if not isinstance(parts, list | tuple) or not all(isinstance(p, str) for p in parts):
-        raise ValueError(f"comma-separated names are needed, not {value!r}")
+        raise ValueError(f"expected comma-separated names, not {value!r}")
     names = tuple(dict.fromkeys(p.strip() for p in parts if p.strip()))
     if not names:
         raise ValueError("at least one name is needed")
@@ -283,19 +283,19 @@ def _format(value: object) -> str:
 
 def _text(value: object) -> str:
     if not isinstance(value, str) or not value:
-        raise ValueError(f"a name is needed, not {value!r}")
+        raise ValueError(f"expected a name, not {value!r}")
     return value
 
 
 def _address(value: object) -> str:
     if not isinstance(value, str) or not re.fullmatch(r"(tcp|tls)://[^\s/]+:\d+", value):
-        raise ValueError(f"the address of a Dask scheduler is needed, tcp://HOST:PORT, not {value!r}")
+        raise ValueError(f"expected a Dask scheduler address (tcp://HOST:PORT), not {value!r}")
     return value
 
 
 def _paths(value: object) -> tuple[Path, ...]:
     if not isinstance(value, list | tuple):
-        raise ValueError("a list of paths is needed")
+        raise ValueError("expected a list of paths")
     return tuple(Path(v) for v in value)
 
 

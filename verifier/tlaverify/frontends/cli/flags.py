@@ -46,7 +46,9 @@ class Flags:
         said = {f.name: getattr(self, f.name) for f in fields(self) if f.name in known}
         said["roots"] = [str(r) for r in self.roots] if self.roots else None
         if self.json and said.get("output_format") not in (None, "json"):
-            raise UsageProblem(f"--json contradicts --output-format {said['output_format']}", "give only one")
+            raise UsageProblem(
+                f"--json conflicts with --output-format {said['output_format']}", "give only one"
+            )
         if self.json:
             said["output_format"] = "json"
         for name in ("color", "cache", "hints"):
@@ -98,12 +100,11 @@ class ProofFlags(Flags):
     ] = None
     no_cache: Annotated[bool, typer.Option("--no-cache", help="Do not read or write the cache.")] = False
     no_hints: Annotated[
-        bool,
-        typer.Option("--no-proof-hints", help="Ignore what earlier proofs needed: slower, same verdicts."),
+        bool, typer.Option("--no-proof-hints", help="Ignore recorded proof hints: slower, same verdicts.")
     ] = False
     recheck: Annotated[
         str | None,
-        typer.Option(metavar="SHARE", help="Prove this share of the cached results again, such as 5%."),
+        typer.Option(metavar="SHARE", help="Re-prove this fraction of the cached results, such as 5%."),
     ] = None
     cluster: Annotated[
         str | None,

@@ -96,7 +96,7 @@ def _models(path: Path) -> Iterator[tuple[Path, Path | None]]:
         configurations: list[Path | None] = [*configurations_of(path)] or [None]
         yield from ((module_of(c, path) if c else path, c) for c in configurations)
     else:
-        raise UsageProblem(f"{path} is neither a module's file nor a folder", "verify infer specs/")
+        raise UsageProblem(f"{path} is neither a module file nor a folder", "verify infer specs/")
 
 
 def _summary(tasks: Sequence[_Task], results: Sequence[ModelResult]) -> Iterator[str]:
@@ -201,7 +201,7 @@ def run_apart(task: _Task, inputs: list[IO[bytes]] | None = None) -> tuple[Model
         try:
             reply: tuple[ModelResult, str] = pickle.load(child.stdout)
         except (EOFError, pickle.UnpicklingError):
-            message = f"its process has ended with the status {child.wait()}"
+            message = f"its process exited with status {child.wait()}"
             return _failure(task, Exit.INTERNAL, message), message
     return reply
 

@@ -79,7 +79,7 @@ def write_proofs(
     )
     console.status()
     if text is None:
-        console.text(f"{file} is not written, because the proofs fail in one module; --property selects one")
+        console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
     write_generated(file, text)
     console.text(

@@ -20,7 +20,7 @@ def command(
     ] = False,
     skill_dir: Annotated[
         Path | None,
-        typer.Option(metavar="DIR", help="Install them in this folder of skills, such as .claude/skills."),
+        typer.Option(metavar="DIR", help="Install them in this skills folder, such as .claude/skills."),
     ] = None,
     json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False,
 ) -> int:
@@ -42,7 +42,7 @@ def command(
     here = Path.cwd()
     top = next((folder for folder in (here, *here.parents) if (folder / ".git").exists()), here)
     if top != here:
-        console.text(f"in {top}, where the repository begins:")
+        console.text(f"in {top}, the repository root:")
     texts: dict[str, str] = {}
     files: list[dict[str, str]] = []
     skills = top / _SKILLS if skill else None
@@ -98,7 +98,7 @@ def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:
     own = found[0] if found is not None and found[0].parent == top else top / "tlaverify.toml"
     yield "tlaverify.toml", own, "where the modules and the ledgers are"
     ledgers = read_settings({}, {}, top).ledgers or top / "ledgers"
-    yield "ledgers.md", ledgers / "README.md", "the folder of the ledgers, which record what is proved"
+    yield "ledgers.md", ledgers / "README.md", "the folder for ledgers, which record what is proved"
     yield "proofs.yml", top / _WORKFLOW, "GitHub checks the proofs after each push"
     yield "pre-commit.yaml", top / ".pre-commit-config.yaml", "pre-commit checks them before each commit"
     if skills is not None:

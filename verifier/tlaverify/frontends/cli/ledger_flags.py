@@ -28,8 +28,7 @@ class LedgerFlags(ConfirmFlags):
     UNLISTED = ("keywords", "fail_fast")
 
     ledgers: Annotated[
-        str | None,
-        typer.Option(metavar="DIR", help="The folder of the ledgers (default: the setting ledgers)."),
+        str | None, typer.Option(metavar="DIR", help="The ledger folder (default: the ledgers setting).")
     ] = None
 
     max_states: Annotated[

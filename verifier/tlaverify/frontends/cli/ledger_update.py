@@ -106,7 +106,7 @@ def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
     else:
         reason, remedy = plural(plan.regressions, "regression"), "repair the proofs"
     yield f"no ledger was written: {reason}"
-    yield f"hint: {remedy}; only --accept-regressions records a ledger that promises less"
+    yield f"hint: {remedy}; only --accept-regressions records a weaker ledger"
 
 
 command = with_flags(UpdateFlags, ledger_update, *PATHS)

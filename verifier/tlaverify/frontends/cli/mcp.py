@@ -30,7 +30,7 @@ def command(
 
     served = [_configure_folder(folder) for folder in folders or [Path()]]
     if find_spec("mcp") is None or find_spec("mcp.server.mcpserver") is None:
-        raise UsageProblem("verify mcp needs version 2 of the package mcp", "pip install 'tlaverify[mcp]'")
+        raise UsageProblem("verify mcp needs version 2 of the mcp package", "pip install 'tlaverify[mcp]'")
     from tlaverify.frontends.mcp.tools import make_server
 
     make_server(served, jobs).run("stdio")

@@ -27,7 +27,7 @@ class MinimiseFlags(ProofFlags):
     UNLISTED = ("fail_fast",)
 
     write: Annotated[
-        bool, typer.Option("--write", help="Remove what is not needed from the BY lists in the files.")
+        bool, typer.Option("--write", help="Remove unneeded citations from the BY lists in the files.")
     ] = False
 
 

@@ -65,4 +65,4 @@ def _demand_module_name(name: str) -> None:
             "use letters, digits and _, and avoid TLA+ keywords; for example: verify new Tickets",
         )
     if name in library_modules():
-        raise UsageProblem(f"{name} is a module of the library", f"choose another name: verify new My{name}")
+        raise UsageProblem(f"{name} is a library module", f"choose another name: verify new My{name}")

@@ -48,7 +48,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     if flags.keywords is not None or settings.output_format not in ("text", "json"):
         raise UsageProblem("verify repair takes whole modules, and prints only text or json")
     if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
-        raise UsageProblem(f"--rename {bad[0]}: two names are wanted", "--rename OLD=NEW")
+        raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     every = (
         [f.path for f in find_modules([], settings.folders).files] if settings.paths or not selectors else []
@@ -183,4 +183,4 @@ def _summary(results: Sequence[ModuleRepair], write: bool, settings: Settings) -
     if changed and not write:
         yield "hint: verify repair --write makes these changes"
     elif changed and all(r.proved for r in results) and any(settings.ledger_folder.glob("*.json")):
-        yield "hint: if the new meaning is intended, verify ledger update accepts it"
+        yield "hint: if the change was intended, run verify ledger update"

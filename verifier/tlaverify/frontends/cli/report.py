@@ -93,7 +93,7 @@ def _warn_if_outdated(run: Transcript, changed: list[str]) -> Transcript:
         "last-run",
         f"the modules have changed since this run of {run.made.began}",
         severity="warning",
-        notes=(f"changed or deleted: {', '.join(changed)}", f"the run read texts with digest {run.digest}"),
+        notes=(f"changed or deleted: {', '.join(changed)}", f"the run read files with digest {run.digest}"),
         hints=("run verify all to check the current files",),
     )
     return replace(run, diagnostics=(warning, *run.diagnostics))

@@ -31,9 +31,9 @@ if TYPE_CHECKING:
 class StabilityFlags(ProofFlags):
     """The flags of ``verify stability``."""
 
-    seeds: Annotated[int, typer.Option(min=0, metavar="N", help="The number of other random seeds.")] = 10
+    seeds: Annotated[int, typer.Option(min=0, metavar="N", help="The number of extra random seeds.")] = 10
     shuffles: Annotated[
-        int, typer.Option(min=0, metavar="N", help="The number of other orders of the assertions.")
+        int, typer.Option(min=0, metavar="N", help="The number of extra assertion orderings.")
     ] = 5
     renamings: Annotated[
         int, typer.Option(min=0, metavar="N", help="The number of renamings of all symbols.")

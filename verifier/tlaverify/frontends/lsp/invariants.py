@@ -123,7 +123,7 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
         assert answer.proof is not None
         main = state.snapshot.program.main
         text = with_proof_module(main, question.theorem, answer.proof.text, question.claimed)
-        on_progress("checking the proof where it will stand")
+        on_progress("checking the proof in context")
         _demand_proved(state, text, around, prover)
         return text
 

@@ -180,7 +180,7 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
         program = snapshot.program
         found = needed_citations(program.main, program, steps, proofs.quick, proofs.thorough)
         if not any(n.unused for n in found):
-            raise NothingFound("this proof needs all that it cites")
+            raise NothingFound("this proof needs all its citations")
         return shorten_proofs(program.main.source, found)
 
     return Proposal("Citations dropped", work)

@@ -78,9 +78,7 @@ def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
             place = entry.definition.place
         if place is not None and place.path == str(state.path):
             return word
-    raise _make_refusal(
-        "only steps, and what this module defines, declares or states, can be given another name"
-    )
+    raise _make_refusal("only steps and names introduced in this module can be renamed")
 
 
 def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
@@ -111,7 +109,7 @@ def _collect_edits(
     assert state.snapshot is not None and state.snapshot.program is not None
     main = state.snapshot.program.main
     if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
-        raise _make_refusal(f"{new} is not a name, or means something here already")
+        raise _make_refusal(f"{new} is not a valid name, or is already in use")
     before, after = Workspace(), Workspace()
     found: dict[Path, list[types.TextEdit]] = {}
     concerned = [path for path, said in texts.items() if any(w.text == old for w in words(text_of(said)))]

@@ -61,7 +61,7 @@ def _tool_step(step: JsonObject, call: ToolCall, verbose: bool) -> JsonObject | 
     if "--write" in words and call.schema in ("repair", "prove"):
         return {"text": "apply the result to the module yourself", "command": None}
     if "--budget" in words:
-        return {"text": f"{text}: raise the setting budget, and restart the server", "command": None}
+        return {"text": f"{text}: raise the budget setting, and restart the server", "command": None}
     if len(words) < 2 or words[1] not in _TOOLS:
         return step | {"text": _MENTION.sub(lambda found: f"the tool {_TOOLS[found[1]]} for", text)}
     tool = _TOOLS[words[1]]

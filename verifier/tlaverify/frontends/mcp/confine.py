@@ -59,7 +59,7 @@ def confine(folders: Sequence[Path]) -> None:
         if name == os.devnull:
             return
         if event == "open" and arguments[2] & _WRITING:
-            raise PermissionError(errno.EACCES, "the MCP server writes no file", name)
+            raise PermissionError(errno.EACCES, "the MCP server never writes files", name)
         if _MEMORY_USE.fullmatch(name) or is_below(name, folders) or is_installed(name, event != "open"):
             return
         raise PermissionError(errno.EACCES, "it is outside the folders of the MCP server", name)

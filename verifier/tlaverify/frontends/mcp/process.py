@@ -57,7 +57,7 @@ async def run_call(call: ToolCall, seconds: float, report: Report, memory: Serve
         return document
     if overdue.cancelled_caught:
         return unanswered_document(call.schema, Exit.INTERRUPTED, (), call.asked).as_object()
-    died = Diagnostic("internal", f"the process of this call has ended with the status {process.returncode}")
+    died = Diagnostic("internal", f"the process for this call exited with status {process.returncode}")
     return unanswered_document(call.schema, Exit.INTERNAL, [died], call.asked).as_object()
 
 

@@ -40,11 +40,11 @@ _ERRORS: Final = (Exit.USAGE, Exit.INTERNAL, Exit.UNREADABLE, Exit.NOTHING)
 ModulePath = Annotated[str, Field(description="A .tla file; a relative path starts at the server's folder.")]
 Text = Annotated[str | None, Field(description="The module's text, in place of the file's.")]
 Selector = Annotated[str, Field(description="A theorem (Safety), a step (Safety!<1>2), or a pattern with *.")]
-Limit = Annotated[float, Field(gt=0, le=86_400, description="Seconds, after which the result is partial.")]
+Limit = Annotated[float, Field(gt=0, le=86_400, description="Time limit in seconds; results may be partial.")]
 Assumed = Annotated[Sequence[str], Field(description="Formulas about the constants that may be assumed.")]
-Named = Annotated[str, Field(description="The name of a definition; by default, the one that is found.")]
+Named = Annotated[str, Field(description="The name of a definition; detected by default.")]
 Verbose = Annotated[bool, Field(description="Whether to include the text of proofs, and the proved cells.")]
-Configuration = Annotated[str | None, Field(description="A .cfg file; by default, the one that is found.")]
+Configuration = Annotated[str | None, Field(description="A .cfg file; detected by default.")]
 
 
 class _Tools:
@@ -126,7 +126,7 @@ class _Tools:
         self,
         context: Context,
         path: ModulePath,
-        invariants: Annotated[Sequence[str], Field(description="Names; by default, those of the .cfg.")] = (),
+        invariants: Annotated[Sequence[str], Field(description="Names; by default, those in the .cfg.")] = (),
         lemmas: Annotated[Sequence[str], Field(description="More conjuncts: F, or Name == F.")] = (),
         assume: Assumed = (),
         specification: Named = "",
@@ -158,7 +158,7 @@ class _Tools:
         self,
         context: Context,
         path: ModulePath,
-        properties: Annotated[Sequence[str], Field(description="Names; by default, all of the .cfg.")] = (),
+        properties: Annotated[Sequence[str], Field(description="Names; by default, all in the .cfg.")] = (),
         hints: Annotated[Sequence[str], Field(description="Predicates that lemmas may use.")] = (),
         assume: Assumed = (),
         specification: Named = "",
@@ -262,7 +262,7 @@ def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
         arguments.model_rebuild(force=True)
         tools.append(tool)
     served = ", ".join(str(folder.path) for folder in folders)
-    instructions = f"{' '.join(_INSTRUCTIONS.split())} The tools read only below: {served}"
+    instructions = f"{' '.join(_INSTRUCTIONS.split())} The tools only read files under: {served}"
     return MCPServer(
         "tlaverify", instructions=instructions, version=version(), tools=tools, log_level="WARNING"
     )

@@ -129,7 +129,7 @@ def run_units(
             inner = scope
             for op in ops:
                 if inner.lookup(op.name) is not None:
-                    raise refuse("redefinition", f"`{op.name}` already has a meaning here", scope, op.span)
+                    raise refuse("redefinition", f"`{op.name}` is already defined here", scope, op.span)
                 inner = inner.bind(op.name, forward(op, arities[op.name], assumed[op.name], inner))
             results = []
             for u in units[i : end + 1]:

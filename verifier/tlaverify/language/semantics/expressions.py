@@ -81,7 +81,7 @@ class Elaborator(Names):
         terms = [_RULES[type(n)](self, n, scope) for n in nodes]
         for term, node in zip(terms, nodes, strict=True):
             if self.levels.level(term) is Level.TEMPORAL:
-                raise refuse("level", "a temporal formula stands where a value is needed", scope, node.span)
+                raise refuse("level", "a temporal formula is used as a value", scope, node.span)
         return terms
 
     def _junction(self, node: ast.Junction, scope: Scope) -> Term:
@@ -223,10 +223,10 @@ class Elaborator(Names):
             raise refuse("label", f"the label `{node.name}` repeats a parameter", scope, node.span)
 
     def _stray_lambda(self, node: ast.LambdaExpr, scope: Scope) -> Term:
-        raise refuse("not-a-formula", "LAMBDA stands where an expression is needed", scope, node.span)
+        raise refuse("not-a-formula", "LAMBDA is used as an expression", scope, node.span)
 
     def _stray_sequent(self, node: ast.AssumeProve, scope: Scope) -> Term:
-        raise refuse("not-a-formula", "ASSUME/PROVE stands where an expression is needed", scope, node.span)
+        raise refuse("not-a-formula", "ASSUME/PROVE is used as an expression", scope, node.span)
 
 
 # Cached per class, because there are many elaborators: one for each step of a proof.

@@ -36,7 +36,7 @@ def odd_fields(program: Program) -> tuple[Diagnostic, ...]:
     for name, span, making in main:
         twins = [n for n in all_uses if n != name and n.lower() == name.lower()]
         if any(all_uses[n] > all_uses[name] for n in twins):
-            message = f"the field `{name}` differs from another only in its capitals"
+            message = f"the field `{name}` differs from another only in case"
             hints = did_you_mean(name, twins)
         elif not making and name not in made:
             message = f"no record here has a field `{name}`"

@@ -140,7 +140,7 @@ class LevelChecks:
         elif op in ("~>", "-+->") and any(self.levels.level(a) is Level.ACTION for a in args):
             raise refuse(
                 "level",
-                f"an action stands where `{op}` needs a temporal formula or state predicate",
+                f"an action is used where `{op}` needs a temporal formula or state predicate",
                 scope,
                 node.span,
             )

@@ -27,7 +27,7 @@ from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
 
 _THEOREM: Final = re.compile(r"\b(THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
-_UNREAD: Final = ("mend the module, or move it to a file of its own",)
+_UNREAD: Final = ("fix the module, or move it to a file of its own",)
 _RENAME: Final = ("rename or remove one of them",)
 
 
@@ -330,7 +330,7 @@ class _Loader:
         if not any(real.is_relative_to(root) for root in allowed):
             raise refuse(
                 "outside-roots",
-                f"{candidate.name} is a link that leads out of the roots",
+                f"{candidate.name} is a link that points outside the roots",
                 scope,
                 span,
                 hints=("add the folder that it leads to as a root, with -I",),

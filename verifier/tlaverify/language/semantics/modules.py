@@ -222,7 +222,7 @@ class _Module:
                 # If there are two different definitions, the first one is used, as by the TLA+ tools.  Facts
                 # of the second module still refer to its own definition, because the symbols differ.
                 raise refuse(
-                    "redefinition", f"`{key}` of module {name} already has another meaning here", scope, span
+                    "redefinition", f"`{key}` of module {name} conflicts with an existing name", scope, span
                 )
         added[f"MODULE {name}"] = ModuleEntry(info)
         self.local.add(f"MODULE {name}")

@@ -41,7 +41,7 @@ def redefinition(name: str, old: Entry | None, scope: Scope, span: ast.Span) -> 
     """The error for a name that is declared or defined again; ``old`` is its first meaning."""
     place: Place | None = old.definition.place if isinstance(old, Defined) else getattr(old, "place", None)
     first = None if place is None else (place, "its first meaning")
-    message = f"`{name}` already has a meaning here"
+    message = f"`{name}` is already defined here"
     return refuse("redefinition", message, scope, span, "declared again", other=first)
 
 

@@ -277,7 +277,7 @@ class _Walker:
             by_name = {s.name: s for s in given}
             if set(label.params) - set(by_name):
                 raise self._refuse(
-                    f"the label `{label.name}` has other parameters than the variables bound around it",
+                    f"the label `{label.name}` has parameters that differ from the enclosing bound variables",
                     part.span,
                 )
             if len(part.args) != len(label.params) and part.args:

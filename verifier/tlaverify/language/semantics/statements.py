@@ -52,7 +52,7 @@ def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple
             context.append(elab.body(inner, scope))
     goal = strip_label(node.prove)
     if isinstance(goal, ast.AssumeProve):
-        raise refuse("not-a-formula", "an ASSUME/PROVE stands where PROVE needs a formula", scope, goal.span)
+        raise refuse("not-a-formula", "an ASSUME/PROVE is used where PROVE needs a formula", scope, goal.span)
     return Sequent(tuple(context), elab.body(goal, scope), node.boxed), scope
 
 

@@ -111,7 +111,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 view,
                 start=last - 1,
                 end=last,
-                message="the module does not end",
+                message="unterminated module",
                 hint="a module ends with a line ====",
             )
         start, end = match.span()
@@ -125,7 +125,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 view,
                 start,
                 end,
-                message="this string does not end on its line",
+                message="unterminated string",
                 hint='a string is written "..." on one line; a quote inside it is \\"',
             )
             if unended is None:
@@ -193,7 +193,7 @@ def _block_end(source: Source, view: Blanked, text: str, start: int) -> int:
         view,
         start,
         end=start + 2,
-        message="this comment does not end",
+        message="unterminated comment",
         hint="comments (* ... *) nest: each (* needs its own *)",
     )
 

@@ -63,7 +63,7 @@ class Chains(Reader):
         if _depth(elements) > MAX_CHAIN:
             self.fail(
                 "nesting",
-                f"more than {MAX_CHAIN} operators follow one another here",
+                f"more than {MAX_CHAIN} operators are chained here",
                 self.span(node),
                 hint="name parts of it with definitions",
             )

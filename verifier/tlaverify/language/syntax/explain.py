@@ -215,7 +215,7 @@ def _def_after_obvious(text: str, offset: int, token: str) -> _Found:
 def _mixed_bounds(text: str, offset: int, token: str) -> _Found:
     before = text[max(0, offset - 400) : offset]
     if token in (":", "]", "|->") and re.search(r"\\in\b[^:\]]*,\s*\w+\s*$", before):
-        return "a variable without a bound beside one with a bound", (
+        return "bounded and unbounded variables are mixed", (
             "give every variable its set: x \\in S, y \\in T",
         )
     return None

@@ -123,7 +123,7 @@ class Expressions(Chains):
     def _decimal(self, node: Node) -> Expr:
         if self.text(node).startswith("."):
             hint = "write 0 before the dot"
-            self.fail("syntax", "a number begins with a digit", self.span(node), hint=hint)
+            self.fail("syntax", "numbers must start with a digit", self.span(node), hint=hint)
         return ast.DecimalLiteral(self.text(node), span=self.span(node))
 
     def _string(self, node: Node) -> Expr:
@@ -255,7 +255,7 @@ class Expressions(Chains):
                 "syntax",
                 "the subscript of an action ends before the arguments",
                 sub.span,
-                hint="put the whole of it in parentheses: [A]_(F(x))",
+                hint="put all of it in parentheses: [A]_(F(x))",
             )
         return sub
 

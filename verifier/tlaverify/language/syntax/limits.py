@@ -68,7 +68,7 @@ def _check_proofs(source: Source, blanked: Blanked) -> None:
     for match in _STEP.finditer(text):
         shown = match[1]
         if shown.isdigit() and len(shown) > len(str(MAX_LEVEL)):
-            raise _error(source, blanked, match.start(), f"a step level is at most {MAX_LEVEL}")
+            raise _error(source, blanked, match.start(), f"the maximum step level is {MAX_LEVEL}")
         if is_citation(text, match.start()):
             continue
         top = levels[-1] if levels else -1
@@ -89,6 +89,6 @@ def _error(
     blanked: Blanked,
     at: int,
     message: str,
-    hint: str = "give parts of it a name of their own with a definition or a lemma",
+    hint: str = "split it into smaller definitions or lemmas",
 ) -> DiagnosticError:
     return error_at("nesting", message, source.place(blanked.span(at, at + 1)), hints=(hint,))

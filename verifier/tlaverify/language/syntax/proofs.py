@@ -63,7 +63,7 @@ class Lowering(Units):
                         f"step name {step_id.text} is used twice in this proof",
                         step_id.span,
                         label=f"first used on line {first.line}",
-                        hint="give one of the steps another name",
+                        hint="rename one of the steps",
                     )
             steps.append(self._step(child, step_id, rest, level))
         return ast.Steps(tuple(steps), span=join(steps[0].span, steps[-1].span))
@@ -75,10 +75,7 @@ class Lowering(Units):
         name = name.rstrip(".")
         if not _STEP_NAME.fullmatch(name):
             self.fail(
-                "syntax",
-                f"{name!r} is not a step name",
-                span,
-                hint="a step is named by letters, digits and _",
+                "syntax", f"{name!r} is not a step name", span, hint="step names use letters, digits and _"
             )
         if shown in ("+", "*") and name:
             self.fail(
@@ -131,7 +128,7 @@ class Lowering(Units):
                 self.fail("proof-structure", "<*> outside a proof", self.span(node))
             return f"<{self._level}>{name}"
         if shown == "+":
-            self.fail("proof-structure", "<+> begins a proof; no step is cited by it", self.span(node))
+            self.fail("proof-structure", "<+> begins a proof; it cannot cite a step", self.span(node))
         return f"<{int(shown)}>{name}"
 
     def _step(self, node: Node, step_id: StepId, rest: list[Node], level: int) -> Step:

@@ -133,7 +133,7 @@ class Reader:
                 "nesting",
                 f"this is nested more than {MAX_DEPTH} levels deep",
                 start,
-                hint="give parts of it a name of their own with a definition",
+                hint="split it into smaller definitions",
             )
 
     def leave(self) -> None:

@@ -163,7 +163,7 @@ def _tabulate(machine: Machine, f: Symbol, fn: Bind, domains: list[Value], env: 
         nonlocal far
         if x in known:
             return known[x]
-        known[x] = Undefined("a recursion that does not end")
+        known[x] = Undefined("non-terminating recursion")
         items: tuple[Value, ...] = (x,)
         if len(symbols) > 1:
             items = x if isinstance(x, tuple) else ()

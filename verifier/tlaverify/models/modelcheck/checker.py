@@ -164,7 +164,7 @@ class ModelChecker:
         """The finding of a check that only a complete exploration can violate."""
         assert check.formula is not None
         if not coverage.complete:
-            lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the model does not end"
+            lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the exploration does not end"
             return Finding(Status.NOT_CHECKED, coverage, reason=f"{lacking} in {coverage.states} states")
         if check.kind is CheckKind.POSSIBLE:
             return Finding(Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states")

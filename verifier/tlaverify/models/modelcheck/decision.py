@@ -57,5 +57,5 @@ def contradiction(check: Check) -> Diagnostic:
     return Diagnostic(
         "internal",
         f"{check.name} is both proved and violated, and nothing in the model explains that",
-        hints=("this is a defect of tlaverify; please report it with the module and its configuration",),
+        hints=("this is a bug in tlaverify; please report it with the module and its configuration",),
     )

@@ -145,7 +145,7 @@ class Exploration:
             return
         self._undecided += added.undecided
         for warning in replaced_in_instances(self.model):
-            self._add_problem(MODEL, f"TLC would check another model: {warning.message}")
+            self._add_problem(MODEL, f"TLC would check a different model: {warning.message}")
         if self._system.variables or self._checks:
             self.checker = self._new_checker(finite, self._checks, self._report)
         if self.checker is not None and (ignored := " and ".join(self.checker.ignored)):
@@ -222,7 +222,7 @@ class Exploration:
         departures = {} if self._finite is None else dict.fromkeys(self._finite.instance.departures)
         if self._finite is not None and self._finite.instance.reach.cut:
             departures[INFINITE] = None
-        note = f"TLC may stop with an error or give another verdict for {self.model.name}"
+        note = f"TLC may stop with an error or give a different verdict for {self.model.name}"
         found = (Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in departures)
         return (*self._warnings, *found)
 
@@ -355,7 +355,7 @@ class Exploration:
 
     def _note_early_end(self, why: str) -> None:
         message = f"only {self.coverage.extent} of the model in {self.model.name} were explored"
-        notes = (why, "an expression without a value in a later state would not be noticed")
+        notes = (why, "an undefined expression in a later state would go unnoticed")
         self._warnings.append(Diagnostic("weak-check", message, severity="note", notes=notes))
 
     @property

@@ -268,7 +268,7 @@ class TlcModel:
     def finite(self, system: TransitionSystem) -> FiniteModel:
         """The model of the system under this configuration.  Raises DiagnosticError."""
         if system.variables != self.module.variables:
-            message = f"module {self.module.name} has other variables than {system.name}"
+            message = f"module {self.module.name} has different variables from {system.name}"
             raise error_at("configuration", message, self.place)
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
         system = in_module(system, self.module)

@@ -114,7 +114,7 @@ def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
                 "two-readings",
                 f"{line} of {model.name} is also applied inside module {home}",
                 severity="warning",
-                notes=("TLC keeps the old definition in a module that INSTANCE takes in",),
+                notes=("TLC keeps the old definition in an instantiated module",),
                 hints=(f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both",),
             )
 

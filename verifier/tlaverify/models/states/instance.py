@@ -533,5 +533,5 @@ def _words(error: BaseException) -> str:
     if isinstance(error, KeyError):
         return f"a function is applied to {to_text(error.args[0])}, outside its domain"
     if isinstance(error, RecursionError):
-        return "its recursion is too deep or does not end"
-    return "it applies an operator to values of a wrong kind"
+        return "its recursion is too deep or infinite"
+    return "it applies an operator to values of the wrong kind"

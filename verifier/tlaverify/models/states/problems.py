@@ -15,14 +15,14 @@ INFINITE: Final = "TLC cannot enumerate an infinite set"
 REORDERED: Final = "TLC cannot read a variable before a conjunct of the form x' = e gives it a value"
 LEVEL_DOMAIN: Final = 'TLC may evaluate TLCGet("level") only once in a set that reads no variable'
 MIXED: Final = "TLC cannot build a set of values of different kinds, such as numbers and strings"
-OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
+OVERFLOW: Final = "TLC cannot handle numbers that need more than 32 bits"
 NESTED_ACTION: Final = "TLC cannot check a liveness property with an action outside []<> and <>[]"
 CONSTANT_PROPERTY: Final = "TLC may refuse a liveness property that mentions no variable"
-MUCH_FAIRNESS: Final = "TLC cannot check liveness under more than 30 conditions of strong fairness"
+MUCH_FAIRNESS: Final = "TLC cannot check liveness under more than 30 strong fairness conditions"
 # Where TLC may have another value.
 SAMPLED: Final = "a random choice has too many outcomes, so only some were tried"
 COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
-PRINTED: Final = "ToString of a set or function may have another text in TLC, which shows how it was built"
+PRINTED: Final = "ToString of a set or function may differ in TLC, which shows how it was built"
 
 
 class OutOfSteps(Exception):

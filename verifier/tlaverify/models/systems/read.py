@@ -218,10 +218,10 @@ def _parts(module: ModuleInfo, term: Term, place: Place) -> _Parts:
     parts = _Parts()
     _sort(module, term, parts, place)
     if not parts.steps:
-        message = f"`{_shown(module, term)}` says nothing of steps: it has no conjunct [][Next]_vars"
+        message = f"`{_shown(module, term)}` has no next-state relation: it has no conjunct [][Next]_vars"
         raise error_at("specification", message, place)
     if not parts.init:
-        raise error_at("specification", f"`{_shown(module, term)}` says nothing of the initial state", place)
+        raise error_at("specification", f"`{_shown(module, term)}` has no initial predicate", place)
     return parts
 
 

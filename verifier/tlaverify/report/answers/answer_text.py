@@ -40,7 +40,7 @@ def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
 def _headline(answer: CheckAnswer, violation: Violation) -> str:
     trace, name = violation.trace, answer.check.name
     steps = len(trace.actions)
-    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
+    where = f"after {plural(steps, 'step')}" if steps else "before any step"
     if trace.loop is not None:
         return f"{name} is false in this fair behaviour"
     if answer.check.kind is CheckKind.DEADLOCK:

@@ -46,7 +46,7 @@ def _reason(name: str, attempt: ProofAttempt) -> str:
         if (step := outcome.open) is None:
             return why
         if not step.way.actions:
-            return f"{why}; {step.action} or {step.broken or name} evaluates an expression without a value"
+            return f"{why}; {step.action} or {step.broken or name} evaluates an undefined expression"
         broken = "it" if step.broken in ("", name) else "one of its lemmas"
         return f"{why}; {step.action} is not known to preserve {broken}"
     checked = temporal.checked if temporal is not None else None

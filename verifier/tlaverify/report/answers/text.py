@@ -53,7 +53,7 @@ def outcome_lines(
 def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
     """The behaviour that makes the property false; ``name`` is the property's name."""
     steps = len(outcome.trace.actions)
-    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
+    where = f"after {plural(steps, 'step')}" if steps else "before any step"
     missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
     if is_builtin(missing, "\\notin"):
         where += ", where " + show(builtin("\\in", *missing.args))
@@ -98,7 +98,7 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
     broken, step = stuck.open.broken or name, stuck.open
     effect = f"the next step makes {broken} false"
     if not step.way.actions:
-        effect = f"{step.action} or {broken} evaluates an expression without a value"
+        effect = f"{step.action} or {broken} evaluates an undefined expression"
     yield from textwrap.wrap(f"{why}; {found} in this state, and {effect}:", width)
     yield from path_lines(stuck.open.way, "state", width)
     yield ""
@@ -138,10 +138,10 @@ def _proof_lines(
     if not any(isinstance(r.verdict, Refuted) for r in left):
         upto = f" (up to {sizes})" if sizes else ""
         lemmas = " with these lemmas" if found.lemmas else ""
-        said = f"{names[None]} is inductive{lemmas} in all instances that were looked at{upto}"
+        said = f"{names[None]} is inductive{lemmas} in all instances examined{upto}"
         if not found.inductive:
             said = f"the SAT solver could not decide whether {names[None]} is inductive{lemmas}"
-        yield from textwrap.wrap(f"{said}; what keeps it from a proof for every size:", width)
+        yield from textwrap.wrap(f"{said}; what blocks a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
     for result in left:
         yield from ("", f"  {found.checked.statement(result) or result.step}")

@@ -54,7 +54,9 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
             "header",
             tag("p", tag("code", run.made.command), class_="eyebrow"),
             tag("h1", badge("refuted"), picture.headline),
-            tag("p", f"{shape} top to bottom in time{arrows}. What a step changes is marked.", class_="lead"),
+            tag(
+                "p", f"{shape} top to bottom in time{arrows}. Each step's changes are marked.", class_="lead"
+            ),
             class_="top",
         ),
         tag(

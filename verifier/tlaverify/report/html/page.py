@@ -84,7 +84,7 @@ def _headline(run: Transcript) -> str:
     if all(o.verdict == "proved" for o in run.obligations) and not any(t.open for t in run.theorems):
         if any(row.status != "proved" for table in run.models for row in table.rows):
             return "All checks pass"
-        return "All that was selected is proved" if run.partial else "All proved"
+        return "Everything selected is proved" if run.partial else "All proved"
     return "Not everything is proved"
 
 

@@ -27,7 +27,7 @@ def graph_section(graph: LemmaDiagram) -> Html:
     if lemmas:
         make = "makes" if lemmas == 1 else "make"
         words = f"{plural(lemmas, 'lemma')} {make} {graph.parts[0].name} inductive"
-        lead = f"{words}. An arrow leads from each part to those without which an action could make it false."
+        lead = f"{words}. Arrows point from each part to the parts needed to preserve it."
     else:
         lead = f"{graph.parts[0].name} is inductive by itself."
     return tag(

@@ -130,7 +130,7 @@ def next_step(table: InductionTable) -> NextStep:
         if not table.false_names:
             return NextStep("correct the specification or the TLC configuration")
         if table.in_model.violated:
-            return NextStep(f"correct {names}, the specification or the replacements of the configuration")
+            return NextStep(f"correct {names}, the specification or the configuration's replacements")
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
     if types_note(table) and table.types:
         return NextStep("add the type invariant", command(table, *table.types))
@@ -146,7 +146,7 @@ def cell_next_step(table: InductionTable, cell: Cell) -> NextStep:
     """What to do about an open cell."""
     if cell.status is CellStatus.UNKNOWN:
         if cell.reason.startswith(UNREADABLE):
-            return NextStep("rename the definition or the lemma that conflicts with a name of the proof")
+            return NextStep("rename the definition or the lemma that conflicts with a name in the proof")
         if table.types and not table.interrupted:
             return NextStep("add the type invariant", command(table, *table.types))
         if table.unsaid:

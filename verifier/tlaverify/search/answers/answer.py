@@ -105,7 +105,7 @@ class Conclusion(Enum):
     OPEN = "open"
     VIOLATED = "violated"
     CONTRADICTORY = "contradictory"
-    """A check is both proved and violated, which is a defect of this program."""
+    """A check is both proved and violated, which is a bug in this program."""
     INTERRUPTED = "interrupted"
 
 

@@ -55,7 +55,7 @@ from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
-_OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
+_OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
 
 
 @dataclass

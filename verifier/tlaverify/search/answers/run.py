@@ -534,7 +534,7 @@ class _Session:
         explored = self._exploration is not None and self._exploration.coverage.states
         if not explored and INITIAL not in self._problems():
             if lacks_initial_state(system):
-                why = "none was found in small instances, so the proofs may be about no behaviour"
+                why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
             elif lacks_fair_behaviours(system):
                 why = f"in small instances, {NO_FAIR_BEHAVIOUR}"

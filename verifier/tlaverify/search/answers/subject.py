@@ -234,7 +234,7 @@ def _other_specification(
             f"the answers are about {system.name}, not about Spec",
             (Annotation(own.place),),
             "note",
-            hints=("--spec Spec asks about this one",),
+            hints=("--spec Spec selects this one",),
         )
 
 

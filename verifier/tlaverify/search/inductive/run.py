@@ -120,7 +120,7 @@ def _require_new_module(file: Path | None, subject: Subject) -> None:
     if is_keyword(file.stem):
         why = "is a keyword"
     elif file.stem in library_modules():
-        why = "is a module of the library"
+        why = "is a library module"
     elif file.stem in own or any(file.resolve() == Path(module.path).resolve() for module in own.values()):
         why = "is a module of the specification"
     else:

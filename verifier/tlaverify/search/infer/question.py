@@ -68,7 +68,7 @@ def typed(
         require_instance(system, () if additions is None else tuple(additions.assumed))
         said = f"{name} gives no types" if name else "no definition gives the types of the variables"
         if found is not None:
-            said = f"no set is found for the values of {' and '.join(untyped)}"
+            said = f"no set was found for the values of {' and '.join(untyped)}"
         hints = ("write TypeOK == /\\ x \\in S ... and name it with --types",)
         place = system.module.source.place(system.module.node.span)
         error = NotSearched(error_at("invariant", said, place, hints=hints).diagnostics)

@@ -20,9 +20,9 @@ _MAX_VARIABLES: Final = 3
 _MAX_STATES: Final = 2_000
 _NUMBERS: Final = (1, 2, 3)
 _KINDS: Final = (
-    (int, "an equation between these numbers, say"),
-    (tuple, "that one sequence begins with the other, or how long they are, say"),
-    (frozenset, "how many elements they have, say"),
+    (int, "such as an equation relating them"),
+    (tuple, "for example, their lengths, or that one is a prefix of the other"),
+    (frozenset, "for example, their sizes"),
 )
 
 
@@ -42,13 +42,13 @@ class Apart:
         names = [v.name for v in self.values]
         if not names:
             return "this state is reachable, so no lemma can exclude it"
-        listed = "reachable state" if self.complete else "state that was listed"
+        listed = "reachable state" if self.complete else "explored state"
         joined = enumerated(names)
         if not names[1:]:
-            return f"no {listed} has this value of {joined}: what is missing is a predicate about it"
+            return f"no {listed} has this value of {joined}: try a hint about it"
         values = self.values.values()
         kind = next((word for type_, word in _KINDS if all(isinstance(v, type_) for v in values)), "")
-        said = f"no {listed} has these values of {joined} together: what is missing is a predicate about them"
+        said = f"no {listed} has these values of {joined} together: try a hint that relates them"
         return f"{said} ({kind})" if kind else said
 
 

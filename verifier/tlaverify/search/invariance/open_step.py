@@ -21,7 +21,7 @@ class OpenStep:
     """A CTI for the user: the lemmas and the goal hold before the step, and one fails after it.
 
     way     the two states; its goal is the formula that becomes false. It has only the first state if
-            the step evaluates an expression without a value.
+            the step evaluates an undefined expression.
     broken  the name of the lemma or type that becomes false; empty for the goal.
     apart   what distinguishes the first state from the reachable ones.
     """

@@ -57,7 +57,7 @@ def _goal_splits(obligation: Obligation) -> Iterator[Decomposition]:
         yield Decomposition("Prove both directions of the goal", partial(_step_per_goal, both))
     elif is_builtin(shown, "\\/"):
         for part in shown.args:
-            title = f"Prove {_abbreviated(part, obligation)}, should the rest of the goal be false"
+            title = f"Prove {_abbreviated(part, obligation)}, assuming the rest of the goal is false"
             yield Decomposition(title, partial(_prove_disjunct, shown.args, part))
     elif isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
         (bound,) = shown.bounds

@@ -64,7 +64,7 @@ def insert_proof(
     at = "!".join((stands.id, *names)) if stands is not None else ""
     own = [o for o in stands.obligations if f"{o.step}!".startswith(f"{at}!")] if stands is not None else []
     if not own or len(then.diagnostics) > len(now.diagnostics) or not proved(own):
-        return "the proof fails at its place in the file"
+        return "the proof fails when put in the file"
     replace_file(module.path, before, edited(before, text))
     return ""
 

@@ -57,7 +57,7 @@ class ClusterPool:
             from distributed import Client
         except ImportError:
             raise ClusterProblem(
-                "--cluster needs Dask's package distributed: pip install 'tlaverify[cluster]'"
+                "--cluster needs Dask's distributed package: pip install 'tlaverify[cluster]'"
             ) from None
         logging.getLogger("distributed").setLevel(logging.CRITICAL)  # errors are reported by verdicts
         self._settings: Final = pickle.dumps(plan)
@@ -173,11 +173,11 @@ class ClusterPool:
             job.finished(pickle.loads(reply))
             return True
         if flight.refusals >= _MAX_REFUSALS:
-            job.failed(f"the cluster's workers have other versions: {_difference(reply.versions)}", "")
+            job.failed(f"the cluster's workers have different versions: {_difference(reply.versions)}", "")
             return True
         fit = self._matching_workers(strict=False)
         if not fit:
-            job.failed(f"no worker of the cluster has our versions: {_difference(reply.versions)}", "")
+            job.failed(f"no cluster worker has matching versions: {_difference(reply.versions)}", "")
             return True
         return not self._send(job, flight.refusals + 1, fit)
 
@@ -205,14 +205,14 @@ class ClusterPool:
         try:
             replies: dict[str, Any] = self._client.run(versions_here, on_error="return")
         except Exception as problem:
-            raise ClusterProblem(f"the cluster does not answer: {problem}") from None
+            raise ClusterProblem(f"the cluster is not responding: {problem}") from None
         if strict and not replies:
             raise ClusterProblem("the cluster has no workers")
         own = versions()
         for worker, reply in replies.items():
             if strict and reply != own:
                 what = _difference(reply)
-                raise ClusterProblem(f"the cluster's worker {worker} has other versions: {what}")
+                raise ClusterProblem(f"the cluster's worker {worker} has different versions: {what}")
         return [worker for worker, reply in replies.items() if reply == own]
 
 

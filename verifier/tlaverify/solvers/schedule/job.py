@@ -143,7 +143,7 @@ class ObligationJob:
             # The worker died between two attempts, or before the first.  There is no attempt to skip, so the
             # number of repetitions is limited.
             if self._deaths > 2:
-                self._give_up(Unknown(f"the worker did not survive it: {death(how, detail)[1]}"))
+                self._give_up(Unknown(f"the worker crashed: {death(how, detail)[1]}"))
                 return False
             return True
         self._prior.append(record_death(self._current, how, detail))

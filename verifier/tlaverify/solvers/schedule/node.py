@@ -22,7 +22,7 @@ Versions = tuple[tuple[str, str], ...]
 
 @dataclass(frozen=True, slots=True)
 class VersionMismatch:
-    """The reply of a machine that has other versions and therefore did not run the task."""
+    """The reply of a machine that has different versions and therefore did not run the task."""
 
     versions: Versions
 

@@ -80,7 +80,7 @@ def _lasts(attempt: Attempt) -> bool:
 def pack(record: ModuleRecord, key: str) -> str:
     """Serialise ``record``, sealed with ``key``. Raises ValueError if it is not reproducible."""
     if not all(is_reproducible(r) for results in record.results.values() for r in results):
-        raise ValueError("another run might give other results")
+        raise ValueError("results may differ between runs")
     cited = {
         c: n
         for n, c in enumerate(
@@ -117,7 +117,7 @@ def unpack(text: str, key: str) -> ModuleRecord:
     """The inverse of ``pack``, with the same key.  Raises ValueError for any other text."""
     mark, _, body = text.partition("\n")
     if mark != _digest(body, key):
-        raise ValueError("damaged, or of another key")
+        raise ValueError("damaged, or the key differs")
     try:
         data = json.loads(body)
         if data["format"] != FORMAT:

@@ -259,7 +259,7 @@ def _connect(path: Path, thorough: bool) -> sqlite3.Connection:
         connection.execute("COMMIT")
         new = (application, version, tables) == (0, 0, 0)
         if not new and application != _APPLICATION:
-            raise _Unusable("not a cache of this program")
+            raise _Unusable("not a tlaverify cache")
         if not new and version != FORMAT:
             raise _Unusable(f"of format {version}, not {FORMAT}")
         if not new and thorough and connection.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):

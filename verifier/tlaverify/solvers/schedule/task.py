@@ -251,7 +251,7 @@ class PortfolioRun:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
     def _search_counterexample(self) -> Refuted | None:
-        """Search for a counterexample, at most once; not if a defect of this program must be reported."""
+        """Search for a counterexample, at most once; not if a bug in this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True

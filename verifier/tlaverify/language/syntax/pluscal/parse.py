@@ -69,7 +69,7 @@ class _Parser:
 
     def _take(self) -> str:
         if self._at >= len(self._tokens):
-            raise self._error("the algorithm does not end")
+            raise self._error("unterminated algorithm")
         self._at += 1
         return self._tokens[self._at - 1].text
 
@@ -109,7 +109,7 @@ class _Parser:
             before = text
             self._at += 1
         if depth or (begin == self._at and not empty):
-            raise self._error("an expression is missing, or does not end")
+            raise self._error("an expression is missing or incomplete")
         return expression(self._tokens[begin : self._at])
 
     def algorithm(self) -> Algorithm:

@@ -117,7 +117,7 @@ class _Reader:
             depth += 1 if found[0] == "(*" else -1
             if not depth:
                 return found.end()
-        raise self._refused("this comment does not end", start)
+        raise self._refused("unterminated comment", start)
 
     def _peek(self) -> str:
         return self._tokens[self._at].text if self._at < len(self._tokens) else ""

@@ -84,7 +84,7 @@ def instance_of(
     for name, cases in configuration.cases.items():
         for symbol in reader.symbols(name):
             if any(len(arguments) != symbol.arity for arguments, _ in cases):
-                raise reader.refuse(f"{name} has another number of arguments", name)
+                raise reader.refuse(f"{name} has a different arity", name)
             replaced[symbol] = operator_by_cases(symbol, cases, atoms)
     constants.update((s, v) for v, s in atoms.items())
     missing = [s.name for s in module.constants if s not in constants and s not in replaced]
@@ -155,7 +155,7 @@ def _operators(
         elif symbol.arity and name in configuration.cases:
             cases = configuration.cases[name]
             if any(len(arguments) != symbol.arity for arguments, _ in cases):
-                raise reader.refuse(f"{name} has another number of arguments", name)
+                raise reader.refuse(f"{name} has a different arity", name)
             out[symbol] = operator_by_cases(symbol, cases, atoms)
     return out
 

@@ -115,5 +115,5 @@ def _on_command_line(diagnostic: Diagnostic, begins: Mapping[int, str]) -> Diagn
     said = [formula for first, formula in begins.items() if first <= line]
     if not said:
         return diagnostic
-    message = diagnostic.message.replace("unexpected ====: what stands before it", "it")
+    message = diagnostic.message.replace("unexpected ====: the text before it", "it")
     return replace(diagnostic, code="usage", message=f"{said[-1]}: {message}", annotations=())

@@ -219,7 +219,7 @@ class _Miner:
 def with_larger_constants(run: InferenceRun) -> None:
     """Look for a violation with larger constants, which the user's model would miss.  Raises Violated."""
     pause(Cost.WRITTEN)
-    run.on_status("walking with larger constants")
+    run.on_status("simulating with larger constants")
     for walks in _larger(run):
         walks.check(run.problem.goal)
 
