@@ -49,7 +49,7 @@ def test_the_step_is_to_be_cited(output: dict[str, Any]) -> None:
     for name in ("<1>a", "<1>b", "<1>c", "<1>d"):
         assert f"the assumptions of {name} are not used: cite {name}" in output[name]["text"]
         assert output[name]["missing"]["facts"] == [name] and not output[name]["missing"]["unproved"]
-        assert "all that is assumed" not in output[name]["text"]
+        assert "all assumptions hold" not in output[name]["text"]
     assert output["<1>a"]["missing"]["definitions"] == []
     assert output["<1>d"]["missing"]["definitions"] == ["Up"]
     assert "cite <1>e" in output["<1>e!<2>1"]["text"]

@@ -84,5 +84,5 @@ def test_the_counterexample_is_shown_and_written_before_its_condition_is_known(
         lines = iter(running.stdout.readline, "")
         assert any(line.startswith("not inductive") for line in lines)
         assert json.loads((meter / "trace.json").read_text(encoding="utf-8"))["states"]
-        assert any("when it fails" in line or "no condition" in line for line in lines)
+        assert any("when it fails" in line for line in lines)
     assert running.returncode == 10
