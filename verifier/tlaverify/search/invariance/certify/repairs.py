@@ -79,17 +79,18 @@ def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
     plan = with_first_facts(plan)
     if plan.states:
         return checker.check(plan)
-    if is_about_sizes(plan):
-        plan = _with_quick_facts(plan, replace(checker, effort=QUICK, first_pass=True))
-    checked = checker.check(plan)
+    checked = checker.check(with_quick_facts(plan, checker))
     for repair in STEP_REPAIRS:
         if checked.unproved and not checked.interrupted:
             checked = repair(checked, checker)
     return checked
 
 
-def _with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
+def with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
     """Choose facts about finite sets by quick queries. Unhelpful facts would use up the full budget."""
+    if not is_about_sizes(plan):
+        return plan
+    checker = replace(checker, effort=QUICK, first_pass=True)
     tried: set[StepKey] = set()
     while failed := (checked := checker.check(plan)).steps(checked.failed) - tried:  # only the first failures
         tried |= failed

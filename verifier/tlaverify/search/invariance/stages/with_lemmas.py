@@ -38,6 +38,7 @@ from tlaverify.search.invariance.certify.repairs import (
     check_with_repairs,
     repair_invariant,
     with_needed_types,
+    with_quick_facts,
 )
 from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
 from tlaverify.search.invariance.certify.without_numbers import readable
@@ -210,6 +211,9 @@ def search_and_prove(
         if lost_type():
             return True
         checked = _first_pass(_plan(run, synthesis, graph), run.checker)
+        is_close = graph.lemmas and not run.is_large and any(map(is_cut_short, checked.failed))
+        if is_close and (other := with_quick_facts(checked.plan, run.checker)) != checked.plan:
+            checked = _first_pass(other, run.checker)
         # If instances have many states, the tests in further ones take longer than the prover's other passes.
         if checked.unproved and not all(sample.complete for sample in samples):
             again = replace(run.checker, effort=_OTHER_PASSES_EFFORT, brief=True).check(checked.plan)
