@@ -14,6 +14,7 @@ from tlaverify.check.proofs.draft import Draft, StepsProof, lines
 from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
@@ -99,10 +100,27 @@ class ModuleEditor:
         return start + len(self.code[start : self.offset(node.span.end_line, node.span.end_column)].rstrip())
 
     def source(self, node: ast.Node) -> str:
-        """The node's text without comments.  Later lines are indented relative to its first column."""
-        first, *rest = self.code[self.start(node) : self.end(node)].split("\n")
-        margin = re.compile(f"^ {{0,{node.span.column - 1}}}")
-        return "\n".join([first.rstrip(), *(margin.sub("", line.rstrip()) for line in rest if line.strip())])
+        """The node's text without comments.  Later lines are indented relative to its first column.
+
+        If some hang to the left of it, all move by the same amount.  So does a first line with a bullet.
+        """
+        text = " " * (node.span.column - 1) + self.code[self.start(node) : self.end(node)]
+        rows = [line.rstrip() for line in text.split("\n") if line.strip()]
+        margin = min((len(row) - len(row.lstrip(" ")) for row in rows), default=0)
+        text = "\n".join(row[margin:] for row in rows)
+        has_bullet = any(isinstance(n, ast.Junction) and n.span.line == node.span.line for n in nodes(node))
+        return text if has_bullet else text.lstrip()
+
+    def quotation(self, node: ast.Expr) -> str:
+        """The ``source`` of a formula; empty if it may be read differently in another place."""
+        text = self.source(node)
+        if "\t" in text or any(isinstance(n, ast.Label) for n in nodes(node)):
+            return ""  # a tab's width depends on its column, and a label on the quantifiers around it
+        try:
+            (unit,) = ModuleEditor(f"---- MODULE Quoted ----\nASSUME\n{text}\n====").tree.units
+        except DiagnosticError:
+            return ""
+        return text if isinstance(unit, ast.Assumption) and unit.body == node else ""
 
     def replace(self, start: int, end: int, text: str = "") -> Edit:
         """Replace a range.  Its comments move in front of the new text; lines that become empty go."""

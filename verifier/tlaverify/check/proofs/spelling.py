@@ -79,7 +79,7 @@ def assumption_text(formula: Term, assumes: Iterable[FactEntry], scope: Scope) -
     """The text of an ASSUME, by which tlapm finds one without a name; empty if it is not valid here."""
     for text in (entry.text for entry in assumes if entry.statement == formula):
         if text is not None and _means_here(text.body, scope) == formula:
-            return ModuleEditor(text.scope.source.text).source(text.body)
+            return ModuleEditor(text.scope.source.text).quotation(text.body)
     return ""
 
 
@@ -146,6 +146,8 @@ def _phrases(node: ast.Expr, scope: Scope, editor: ModuleEditor) -> Iterator[Phr
     parts: tuple[ast.Expr, ...] = ()
     match node:
         case ast.Paren():
+            parts = (node.body,)
+        case ast.Label() if not isinstance(node.body, ast.AssumeProve):
             parts = (node.body,)
         case ast.Junction():
             parts = node.items

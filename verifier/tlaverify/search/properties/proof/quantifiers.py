@@ -40,11 +40,16 @@ class Quantified:
             bounds, self._body = open_bind(self._body)
             self.bounds += bounds
             groups = ", ".join(phrase.editor.source(group) for group in node.binds)
+            if "\n" in groups:  # the prefix is put in the middle of lines
+                groups = ", ".join(
+                    f"{b.symbol.name} \\in {writer.line(b.domain)}" for b in bounds if b.domain
+                )
             node, self.prefix = node.body, f"{self.prefix}\\A {groups} : "
         name = writer.new_name(title)
         self.head: Final = f"{name}({', '.join(b.symbol.name for b in self.bounds)})"
         self.text: Final = self.prefix + self.head
-        self.definition: Final = ModuleUnit("", self.head, phrase.editor.source(node))
+        body = phrase.editor.quotation(node) or writer.spelled(self._body, self.bounds)
+        self.definition: Final = ModuleUnit("", self.head, body)
         self.definitions: Final = (name, *writer.temporal(self._body))
         self.sets: Final = writer.listed_sets(term)
 

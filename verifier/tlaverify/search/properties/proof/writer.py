@@ -140,7 +140,9 @@ class ProofWriter:
     def conjunct(self, term: Term, bounds: Iterable[Bound]) -> str:
         r"""Like ``spelled``, as an operand of ``/\`` or ``=>``."""
         text = self.spelled(term, bounds)
-        return text if is_builtin_of(term, _TIGHT) else as_operand(text)
+        # The user's text of an atom may end in an IF, a CHOOSE or a CASE without parentheses.
+        is_quoted = text != self.line(term) and self.spelling.phrase(term) is not None
+        return text if is_builtin_of(term, _TIGHT) and not is_quoted else as_operand(text)
 
     def new(self, bounds: Sequence[Bound]) -> str:
         """``NEW p \\in S, NEW q \\in T``."""
