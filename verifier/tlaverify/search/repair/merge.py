@@ -12,6 +12,7 @@ from tlaverify.kernel.term import free_name
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
 from tlaverify.search.repair.removal import without_conjuncts, without_lemmas
+from tlaverify.search.repair.scopes import occurrences
 from tlaverify.search.repair.statements import (
     Induction,
     NamedUnit,
@@ -36,7 +37,7 @@ class Donor:
     """A found proof, with its names adapted to the module ``version``.
 
     A unit that the module already has gets the module's name for it.  Another unit whose name is taken gets a
-    new one.
+    new one, and so does a local name.
 
     into     the module's induction that will take over the lemmas.  Its names replace those of the donor's.
     result   the name for the last theorem.
@@ -83,7 +84,8 @@ class Donor:
             elif name not in names:
                 wanted = result if result and unit is found.tree.units[-1] else name
                 names[name] = _unused(wanted, {*taken, *names.values(), *units.keys() - {name}})
-        self.editor: Final = ModuleEditor(found.apply(renaming(found, names)))
+        local = _renaming_of_locals(found, {*version.module.scope.names, *names.values()})
+        self.editor: Final = ModuleEditor(found.apply([*renaming(found, names), *local]))
         self.units: Final = named_units(self.editor.tree)
         self.new: Final = {name: unit for name, unit in self.units.items() if name not in shared}
         self.induction: Final = next(reversed(inductions(self.editor.tree)), None)
@@ -108,6 +110,15 @@ class Donor:
         return extending(
             ModuleEditor(text).tree, text, [n for n in wanted if n not in self._version.module.all_extends]
         )
+
+
+def _renaming_of_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]:
+    """The edits that rename the bound variables and local definitions whose names are taken."""
+    local = [o for o in occurrences(editor) if o.binder is not None]
+    used = {*taken, *(o.name for o in local)}
+    for name in sorted({o.name for o in local if o.name in taken}):
+        used.add(new := _unused(name, used))
+        yield from (o.renamed(new) for o in local if o.name == name)
 
 
 def _unused(name: str, taken: Set[str]) -> str:
