@@ -20,6 +20,7 @@ from tlaverify.search.answers.answer import InferReport
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer_flags import InferFlags
+    from tlaverify.search.repair.workbench import Version
 
 
 def proof_file(module: Path, flags: InferFlags) -> Path | None:
@@ -81,6 +82,7 @@ def write_proofs(
     if text is None:
         console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
+    _note_assumptions(report, bench.read(text), console)
     write_generated(file, text)
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
@@ -101,11 +103,24 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
 
 def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
     """Whether the generated module in ``file`` has theorems for checks without a new proof."""
-    from tlaverify.check.proofs.recipe import THEOREMS, listed_after
+    from tlaverify.check.proofs.edit import ModuleEditor
+    from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
     from tlaverify.search.repair.generate import theorem_name
 
-    listed = listed_after(THEOREMS, read_source(file).text) if file.is_file() else ()
-    return bool({name for name in listed if name.endswith("Holds")} - set(map(theorem_name, proofs)))
+    text = read_source(file).text if file.is_file() else ""
+    others = listed_after(THEOREMS, text) - set(map(theorem_name, proofs))
+    return bool(others and others - auxiliary_theorems(ModuleEditor(text).tree, text))
+
+
+def _note_assumptions(report: InferReport, version: Version, console: Console) -> None:
+    """Name the theorems that assume more in the written module than the table has said."""
+    from tlaverify.search.repair.generate import found_proofs, gained_assumptions
+
+    for name, proof in found_proofs(report).items():
+        if gained := gained_assumptions(version, proof):
+            console.text(
+                f"note: in {version.module.name}, the proof of {name} also assumes {', '.join(gained)}"
+            )
 
 
 def _update(
@@ -117,8 +132,9 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.search.repair.generate import found_proofs, text_of
+    from tlaverify.search.repair.generate import found_proofs, text_of, theorem_for
     from tlaverify.search.repair.run import Repairer, RepairOptions
+    from tlaverify.search.repair.workbench import Workbench
 
     before = file.read_bytes()
     options = RepairOptions(
@@ -137,6 +153,11 @@ def _update(
     if not result.proved:
         console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None
+    version = Workbench(file, roots, Workspace(), prover).read(result.after)
+    if missing := [name for name, p in found_proofs(report).items() if theorem_for(version, p) is None]:
+        console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
+        return None
+    _note_assumptions(report, version, console)
     if result.after != result.before:
         replace_file(file, before, edited(before, result.after))
     console.lines(

@@ -24,7 +24,8 @@ from tlaverify.search.repair.citations import add_citations, expand_new_definiti
 from tlaverify.search.repair.merge import with_theorem, with_units
 from tlaverify.search.repair.polish.found import FoundProof
 from tlaverify.search.repair.polish.run import polished, proves_all
-from tlaverify.search.repair.statements import inductions, name_of, names_in, substeps
+from tlaverify.search.repair.protected import digest
+from tlaverify.search.repair.statements import inductions, name_of, named_units, names_in, substeps, used_by
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MIN_STEPS_FOR_USE: Final = 3
@@ -142,6 +143,26 @@ def has_theorem_of(version: Version, proof: Version) -> bool:
     wanted = Conjecture(proof.module, proof.module.theorems[-1].statement)
     bare = replace(version.module, assumes=())
     return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
+
+
+def theorem_for(version: Version, proof: FoundProof) -> ast.Theorem | None:
+    """The theorem of ``version`` that states what the proof has proved."""
+    bare = replace(version.module, assumes=())
+    return next(
+        (t.node for t in bare.theorems if mismatch(proof.conjecture, bare, t.statement) is None), None
+    )
+
+
+def gained_assumptions(version: Version, proof: FoundProof) -> list[str]:
+    """The module's own ASSUMEs on which the proof's theorem rests, although the proof did without them."""
+    if (theorem := theorem_for(version, proof)) is None:
+        return []
+    module, units = version.module, named_units(version.editor.tree)
+    cited = used_by(names_in(theorem), units) & units.keys()
+    assert proof.checked.module.program is not None
+    own = proof.checked.module.program.main
+    needed = {digest(a.statement, own) for a in own.assumes}
+    return [a.name for a in module.assumes if a.name in cited and digest(a.statement, module) not in needed]
 
 
 def _noted(bench: Workbench, version: Version, mark: str, names: Iterable[str]) -> Version:
