@@ -48,9 +48,7 @@ def theorems(done: subprocess.CompletedProcess[str]) -> dict[str, dict[str, Any]
 def test_the_same_in_every_form(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Main.tla").write_text(SHORT.format("3 = 4 BY I!Bad"), encoding="utf-8")
     reports = [f"report.{end}" for end in ("html", "xml", "sarif", "json", "jsonl", "md")]
-    done = verify(
-        "all", "Main.tla", "--require-confirmed", *(w for name in reports for w in ("--report", name))
-    )
+    done = verify("all", "Main.tla", *(w for name in reports for w in ("--report", name)))
     assert done.returncode == 11, "nothing that was selected fails"
     said = "T is proved if I!Bad holds, which is refuted"
     assert "conditional THEOREM T" in done.stdout

@@ -11,10 +11,11 @@ import pytest
 
 from tlaverify.check.session.tlapm import read_report
 from tlaverify.frontends.cli.start import run
+from tlaverify.language.syntax.ast import Span
 
 DATA = Path(__file__).parents[2] / "data" / "tlapm"
 RECORDED = (DATA / "Opinion.txt").read_text(encoding="utf-8")
-ACCEPTED, REJECTED = range(5, 7), range(8, 10)
+ACCEPTED, REJECTED = Span(5, 1, 7, 1), Span(8, 1, 10, 1)
 COMMAND = ["check", "Opinion.tla", "--confirm", "tlapm", "--jobs", "1"]
 
 
@@ -30,7 +31,7 @@ def test_only_a_step_whose_obligations_are_all_proved_is_accepted() -> None:
     report = read_report(RECORDED)
     assert not report.objection(ACCEPTED)
     assert "failed" in report.objection(REJECTED)
-    assert "no obligation" in report.objection(range(2, 4))
+    assert "no obligation" in report.objection(Span(2, 1, 4, 1))
 
 
 def test_a_run_that_is_cut_short_accepts_nothing() -> None:
@@ -65,6 +66,29 @@ def test_each_step_gets_an_opinion(
     unconfirmed = json.loads(printed.out)["summary"]["confirmed"]["unconfirmed"]
     assert list(unconfirmed) == [f"Opinion!Both!<1>{step}/goal" for step in doubted]
     assert f"tlapm agrees with {3 - len(doubted)} of 3" in printed.err
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a shell script")
+@pytest.mark.parametrize("comment", ["", f"(* {'é' * 12} *)"])
+def test_an_obligation_does_not_count_for_another_step_in_its_line(
+    folder: Path, capsys: pytest.CaptureFixture[str], comment: str
+) -> None:
+    steps = f"<1>1. 1 = 1 {comment} OBVIOUS <1>2. QED (*{{ suppress }}*) OBVIOUS"
+    module = f"---- MODULE Opinion ----\nTHEOREM T == 2 = 2\n{steps}\n====\n"
+    (folder / "Opinion.tla").write_text(module, encoding="utf-8")
+    column = steps.encode().index(b"OBVIOUS") + 1
+    fields = ("BEGIN", "type:obligation", "id:1", f"loc:3:{column}:3:{column + 7}", "status:proved", "END")
+    said = "".join(f"@!!{field}\n" for field in fields) + "[INFO]: All 1 obligation proved."
+    (folder / "tlapm").write_text(f"#!/bin/sh\necho '{said}' >&2\n", encoding="utf-8")
+    (folder / "tlapm").chmod(0o755)
+    assert run([*COMMAND, "--require-confirmed", "--json"]) == 11
+    (unconfirmed,) = json.loads(capsys.readouterr().out)["summary"]["confirmed"]["unconfirmed"]
+    assert "<1>1" not in unconfirmed
+
+
+@pytest.mark.usefixtures("folder")
+def test_a_confirmation_cannot_be_required_without_asking_for_one() -> None:
+    assert run(["check", "Opinion.tla", "--require-confirmed"]) == 2
 
 
 @pytest.mark.usefixtures("folder")

@@ -85,5 +85,5 @@ def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFix
 def test_an_old_spelling_works_with_a_notice(
     old: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["check", str(tmp_path), old]) == 12
+    assert run(["check", str(tmp_path), "--confirm", old]) == 12
     assert f"note: {old.partition('=')[0]} is now called --" in capsys.readouterr().err

@@ -68,7 +68,17 @@ def test_a_theorem_whose_assumptions_contradict_is_not_proved(
 
 def test_the_rest_is_strictly_fine(path: Path) -> None:
     assert (
-        verify(["check", str(path), "-k", "Fine or Cases or Contra", "--require-confirmed", "--no-cache"])
+        verify(
+            [
+                "check",
+                str(path),
+                "-k",
+                "Fine or Cases or Contra",
+                "--confirm",
+                "--require-confirmed",
+                "--no-cache",
+            ]
+        )
         == 0
     )
 
@@ -91,8 +101,8 @@ def test_a_search_that_was_cut_short_is_no_search_in_vain(
 ) -> None:
     file = tmp_path / "Hard.tla"
     file.write_text(HARD, encoding="utf-8")
-    for flags in (["--require-confirmed"], ["--require-confirmed"], []):  # anew, and from the cache
-        assert verify(["all", str(file), "--json", "--cache-dir", str(tmp_path / "cache"), *flags]) == 0
+    for _ in range(3):  # anew, and from the cache
+        assert verify(["all", str(file), "--json", "--cache-dir", str(tmp_path / "cache")]) == 0
         (found,) = json.loads(capsys.readouterr().out)["diagnostics"]
         assert (found["code"], found["severity"]) == ("undecided-context", "note")
         assert "Cubes" in found["message"]

@@ -1,7 +1,7 @@
 """A second opinion by tlapm, which shares no code with this program.
 
-tlapm splits a step into other obligations than we do, so the two are compared by lines: it agrees with a step
-if it has finished its run, has an obligation in the step's lines, and has proved all of those.
+tlapm splits a step into other obligations than we do, so the two are compared by place: it agrees with a step
+if it has finished its run, has an obligation in the step's text, and has proved all of those.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import signal
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -23,6 +23,7 @@ from tlaverify.check.session.confirm import with_confirmations
 from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.outline import step_names
 from tlaverify.solvers.schedule.options import Options
@@ -38,9 +39,10 @@ _SUMMARY: Final = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class TlapmObligation:
-    """An obligation by its first line, with the last status that tlapm has reported for it."""
+    """An obligation by its start, with the last status that tlapm has reported for it."""
 
     line: int
+    column: int
     status: str
 
     @property
@@ -55,9 +57,10 @@ class TlapmReport:
     obligations: tuple[TlapmObligation, ...] = ()
     problem: str = ""
 
-    def objection(self, lines: range) -> str:
-        """Why tlapm does not agree with the step in these lines; empty if it does."""
-        own = [o for o in self.obligations if o.line in lines]
+    def objection(self, step: ast.Span) -> str:
+        """Why tlapm does not agree with the step at this place; empty if it does.  Columns count bytes."""
+        start, end = (step.line, step.column), (step.end_line, step.end_column)
+        own = [o for o in self.obligations if start <= (o.line, o.column) < end]
         if self.problem or not own:
             return self.problem or "it has no obligation for this step"
         return next((f'its status in line {o.line} is "{o.status}"' for o in own if not o.accepted), "")
@@ -69,9 +72,9 @@ def read_report(output: str) -> TlapmReport:
     latest = {m.get("id"): m for m in messages if m.get("type") == "obligation"}
     obligations = []
     for message in latest.values():
-        if not (line := message.get("loc", "").partition(":")[0]).isdecimal():
+        if not (start := re.match(r"(\d+):(\d+):", message.get("loc", ""))):
             return TlapmReport(problem="its report cannot be read")
-        obligations.append(TlapmObligation(int(line), message.get("status", "")))
+        obligations.append(TlapmObligation(int(start[1]), int(start[2]), message.get("status", "")))
     if (summary := _SUMMARY.search(output)) is None:
         said = [m["msg"] for m in messages if "msg" in m] or output.strip().splitlines()[-1:]
         return TlapmReport(problem=" ".join(": ".join(["it did not finish", *said[:1]]).split()))
@@ -99,16 +102,18 @@ def confirmed_by_tlapm(run: Run, project: Project, options: Options) -> Run:
         ):
             continue
         steps = dict(
-            pair for t in module.info.theorems for pair in _step_lines(f"{module.name}!{t.id}", t.node)
+            pair for t in module.info.theorems for pair in _step_spans(f"{module.name}!{t.id}", t.node)
         )
-        lines = [steps.get(r.step, range(r.place.line, r.place.end_line + 1)) for r in proved]
+        lines = module.info.source.text.split("\n")
+        spans = [_in_bytes(steps.get(r.step, r.place), lines) for r in proved]
+        last = max(span.end_line - (span.end_column == 1) for span in spans)
         try:
-            report = _ask(module, min(own[0] for own in lines), max(own[-1] for own in lines), options)
+            report = _ask(module, min(span.line for span in spans), last, options)
         except KeyboardInterrupt:
             return replace(run, interrupted=True)
         if _text_of(module.path) != module.info.source.text:
             report = TlapmReport(problem="the file has changed during the run")
-        for result, own in zip(proved, lines, strict=True):
+        for result, own in zip(proved, spans, strict=True):
             reason = report.objection(own)
             by = "" if reason else NAME
             second = Confirmation(by, by, reason=reason, checker=NAME)
@@ -119,13 +124,23 @@ def confirmed_by_tlapm(run: Run, project: Project, options: Options) -> Run:
     return with_confirmations(run, found)
 
 
-def _step_lines(name: str, node: ast.Theorem | ast.Step) -> Iterator[tuple[str, range]]:
-    """The lines of the step and of each step below it, by their ids."""
-    span = node.span
-    yield name, range(span.line, span.end_line + (span.end_column > 1))
+def _step_spans(name: str, node: ast.Theorem | ast.Step) -> Iterator[tuple[str, ast.Span]]:
+    """The span of the step and of each step below it, by their ids."""
+    yield name, node.span
     steps = node.proof.steps if isinstance(node.proof, ast.Steps) else ()
     for own, step in zip(step_names(steps), steps, strict=True):
-        yield from _step_lines(f"{name}!{own}", step)
+        yield from _step_spans(f"{name}!{own}", step)
+
+
+def _in_bytes(span: ast.Span | Place, lines: Sequence[str]) -> ast.Span:
+    """The span with columns as tlapm counts them."""
+
+    def column(line: int, characters: int) -> int:
+        return len(lines[line - 1][: characters - 1].encode()) + 1
+
+    return ast.Span(
+        span.line, column(span.line, span.column), span.end_line, column(span.end_line, span.end_column)
+    )
 
 
 def _text_of(path: Path) -> str:

@@ -25,7 +25,7 @@ from tlaverify.check.session.transcribe import checked, checked_theorem
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.advice import Advice
 from tlaverify.frontends.cli.check_models import CheckedModels, check_models
-from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.last_run import keep_record, transcript_of
@@ -74,6 +74,8 @@ def prove(
 
         find_tlapm()
     confirms = settings.confirm or with_tlapm
+    if isinstance(flags, RunFlags) and flags.require_confirmed and not confirms:
+        raise UsageProblem("--require-confirmed needs a second opinion", "add --confirm, or --confirm tlapm")
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     if not with_remarks:
         console.limit_remarks()
