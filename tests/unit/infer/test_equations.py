@@ -66,6 +66,31 @@ def test_an_equation_may_have_factors(tmp_path: Path) -> None:
     assert "ones + 2 * twos = Total" in {show(a.term) for a in synthesis.state.grammar.table.atoms}
 
 
+CREDITS = r"""---- MODULE Credits ----
+EXTENDS Naturals
+CONSTANT Window
+ASSUME Window \in Nat
+VARIABLES credit, owed, sent, read, wire, held
+Init == credit = Window /\ owed = 0 /\ sent = 0 /\ read = 0 /\ wire = 0 /\ held = 0
+Send == /\ credit > 0 /\ credit' = credit - 1 /\ sent' = sent + 1 /\ wire' = wire + 1
+        /\ UNCHANGED <<owed, read, held>>
+Receive == wire > 0 /\ wire' = wire - 1 /\ held' = held + 1 /\ UNCHANGED <<credit, owed, sent, read>>
+Read == /\ held > 0 /\ held' = held - 1 /\ read' = read + 1 /\ owed' = owed + 1
+        /\ UNCHANGED <<credit, sent, wire>>
+Grant == credit' = credit + owed /\ owed' = 0 /\ UNCHANGED <<sent, read, wire, held>>
+Spec == Init /\ [][Send \/ Receive \/ Read \/ Grant]_<<credit, owed, sent, read, wire, held>>
+NoGain == read <= sent
+====
+"""
+
+
+def test_the_short_difference_of_two_long_equations_is_an_atom(tmp_path: Path) -> None:
+    (tmp_path / "Credits.tla").write_text(CREDITS, encoding="utf-8")
+    problem = read_problem(load_module(tmp_path / "Credits.tla").main, "NoGain")
+    atoms = Synthesis(problem, STRATEGIES["general"]).state.grammar.table.atoms
+    assert "read + wire + held = sent" in {show(a.term) for a in atoms}
+
+
 CLOCKS = r"""---- MODULE Clocks ----
 EXTENDS Naturals
 CONSTANT Node

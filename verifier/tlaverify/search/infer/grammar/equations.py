@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
+from itertools import combinations
 from math import gcd, lcm
 from typing import Final
 
@@ -184,10 +185,19 @@ def _equations(
         if wrong is None:
             break
         some.append(wrong)
-    for solution in found:
+    for solution in (*found, *_shorter_combinations(found)):
         sides = _join_counts([(terms[known[i]], factor) for i, factor in enumerate(solution) if factor])
         if len(sides) <= _MAX_EQUATION_TERMS:
             yield sides
+
+
+def _shorter_combinations(basis: Sequence[list[int]]) -> Iterator[list[int]]:
+    """The sums and differences of two equations that have fewer terms than either."""
+    for first, second in combinations(basis, 2):
+        for sign in (1, -1):
+            combined = [a + sign * b for a, b in zip(first, second, strict=True)]
+            if combined.count(0) > max(first.count(0), second.count(0)):
+                yield combined
 
 
 def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
