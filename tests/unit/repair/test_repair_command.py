@@ -11,12 +11,18 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from lock_example import CANCEL, CONFIGURATION, NO_GUARD, PICKY, PROOF, SPEC, changed, write_lock
+from lock_example import CANCEL, CONFIGURATION, NO_GUARD, PROOF, SPEC, changed, write_lock
 
 pytestmark = pytest.mark.slow
 
 Verify = Callable[..., subprocess.CompletedProcess[str]]
 TWO = ("====", "Typed == free \\in BOOLEAN\n====")
+RUSH = (
+    "\nSpec ==",
+    """\n  \\/ (~free /\\ (\\A q \\in Proc : pc[q] # "critical") /\\ free' = free"""
+    """ /\\ pc' = [q \\in Proc |-> "critical"])\nSpec ==""",
+)
+"""A harmful step that is never enabled.  The invariant lacks the lemma that a taken lock has a holder."""
 
 
 @pytest.fixture
@@ -106,7 +112,7 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     edit(generated, ("LEMMA Inductive", "\\* Reviewed.\nLEMMA Inductive"))
     steps = [
         ([CANCEL], [], "DEF Cancel"),
-        ([PICKY], [], "new steps for Mutex"),
+        ([RUSH], [], "new steps for Mutex"),
         (
             [("====", 'Plain == \\A p \\in Proc : pc[p] # "vip"\n====')],
             [("Typed", "Typed Plain")],

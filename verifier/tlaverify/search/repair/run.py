@@ -397,10 +397,12 @@ class _ModuleRepairer:
             return None
         module = answer.attempt.problem.system.module
         present = {digest(a.statement, program.main) for a in program.main.assumes}
-        if unasked := [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]:
+        unasked = [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]
+        found = found_proofs(report)[answer.check.name]
+        if (proof := found.without(unasked, workspace, bench.prover) if unasked else found) is None:
             self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
             return None
-        return text_of(found_proofs(report)[answer.check.name], workspace, bench.prover)
+        return text_of(proof, workspace, bench.prover)
 
     def _note(self, text: str) -> None:
         self._notes[text] = None

@@ -10,6 +10,8 @@ from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Term, builtin, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -17,8 +19,9 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
+from tlaverify.search.engine.checker import Checker
 from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
-from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.certify.check import Checked, ProofChecker
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.proof.module import build_abbreviated_proof
@@ -50,6 +53,28 @@ class FoundProof:
         claim = claim if answer.check.kind is CheckKind.PROPERTY else builtin("[]", claim)
         asked = Conjecture(system.module, builtin("=>", system.specification, claim))
         return FoundProof(theorem, answer.attempt, asked)
+
+    def without(self, assumptions: Iterable[Term], workspace: Workspace, prover: Prover) -> FoundProof | None:
+        """The same proof of an invariant without these assumptions; None if a step needs them.
+
+        A search has little time to test which assumptions it has used.  Raises KeyboardInterrupt.
+        """
+        outcome, plan, module = self.attempt.outcome, self.checked.plan, self.checked.module
+        if self.attempt.temporal is not None or not isinstance(outcome, Synthesised):
+            return None
+        checker = ProofChecker(
+            module.path, tuple(module.roots), workspace, Checker(prover), effort=0.5, brief=True
+        )
+        checked = checker.check(replace(plan, left_out=plan.left_out.union(assumptions)))
+        if checked.interrupted:
+            raise KeyboardInterrupt
+        if checked.unproved:
+            return None
+        kept = tuple(pair for pair in self.attempt.assumptions if pair[1] not in checked.plan.left_out)
+        outcome = replace(outcome, checked=checked)
+        return replace(
+            self, attempt=replace(self.attempt, outcome=outcome, proof=checked.text, assumptions=kept)
+        )
 
     @cached_property
     def builder(self) -> ProofBuilder:
