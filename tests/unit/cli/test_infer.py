@@ -217,7 +217,7 @@ def test_assumptions_that_nothing_satisfies_are_named(
     [
         (("Lock.tla",), "hint: name a state predicate with --property: TypeOK, Safe"),
         ((), "name a module, a .cfg file or a folder"),
-        (("Lock.tla", "-p", "Safe", "--hint", "free = "), "--hint free = : unexpected"),
+        (("Lock.tla", "-p", "Safe", "--hint", "free = "), "--hint free = : it is incomplete"),
         (("Lock.tla", "-p", "Safe", "--assume", "free = TRUE"), "--assume free = TRUE: an assumption may be"),
         (("Lock.tla", "-p", "Safer"), "did you mean `Safe`?"),
         (("Lock.tla", "-p", "Safe", "--spec", "Specs"), "did you mean `Spec`?"),

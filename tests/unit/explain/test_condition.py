@@ -219,7 +219,7 @@ def test_words_and_json(cases: dict[str, Obligation]) -> None:
     found = condition_object(condition)
     assert found["exact"] is True and found["action"] == "Forget(a)"
     assert [(c["name"], c["of"]) for c in found["constants"]] == [("a", "action"), ("m", "goal")]
-    assert "was found" in " ".join(condition_lines(None, 80))
+    assert "could not describe" in " ".join(condition_lines(None, 80))
 
 
 def conjuncts_in(text: str) -> frozenset[str]:
