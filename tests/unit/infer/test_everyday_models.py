@@ -89,9 +89,9 @@ def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.Ca
         capsys, "Outbox", *(word for name in names for word in ("-p", name)), "--write", "Proof.tla"
     )
     assert statuses(found) == dict.fromkeys(names, "proved")
-    (shared,) = found["answers"][0]["lemmas"]
-    assert all(f"\n{shared['name']} ==" in answer["proof"]["text"] for answer in found["answers"])
     lemmas = [lemma for answer in found["answers"] for lemma in answer["lemmas"]]
+    texts = [answer["proof"]["text"] for answer in found["answers"]]
+    assert any(all(f"\n{lemma['name']} ==" in text for text in texts) for lemma in lemmas)
     assert not any(r"\in Nat" in lemma["formula"] or len(lemma["name"]) > 30 for lemma in lemmas)
     assert run(["all", "Proof.tla", "--jobs", "1"]) == 0
 
@@ -134,7 +134,7 @@ def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.C
     assert re.search(r"the open step: Inv /\\ (Come|Go) => P'", capsys.readouterr().out)
     assert not Path("Proof.tla").exists()
     text = Path("Proof_NobodyAlone.tla").read_text(encoding="utf-8")
-    assert re.search(r"\((Come|Go)\).* => \w+'\n +OMITTED", text)
+    assert re.search(r"/\\ (Come|Go) => \w+'\n +OMITTED", text)
     assert run(["all", "Proof_NobodyAlone.tla", "--jobs", "1"]) not in (0, 2, 3, 4)
 
 

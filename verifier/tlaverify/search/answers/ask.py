@@ -141,13 +141,21 @@ class InvariantSearch:
 
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
+
+        def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
+            attempt = self._certified(formula, replace(problem, title=name), outcome)
+            if self.partial and is_open(outcome):
+                return replace(attempt, partial=partial_proof(outcome, self.checker))
+            return attempt
+
         started = time.perf_counter()
         try:
             goal = goal_of(self.subject.program.main, formula)
             problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
-            attempt = self._certified(formula, replace(problem, title=name), outcome)
-            if self.partial and is_open(outcome):
-                attempt = replace(attempt, partial=partial_proof(outcome, self.checker))
+            try:
+                attempt = conclude(problem, outcome)
+            except BudgetSpent:  # the search is over, so its result must not get lost
+                attempt = conclude(problem, outcome)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             attempt = ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
