@@ -61,8 +61,10 @@ def missing(loaded: str, tmp_path: Path):  # type: ignore[no-untyped-def]
             [loaded, "explain", f"{name}.tla", "--json", "--budget", "0.1", "--jobs", "1"],
             cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
         )  # fmt: skip
-        assert done.returncode == 10, done.stderr
         explained = json.loads(done.stdout)["explanations"]
+        assert done.returncode == (10 if any(e["verdict"] == "refuted" for e in explained) else 11), (
+            done.stderr
+        )
         return {e["step"].partition("!")[2]: e["missing"] and (e["missing"], e["text"]) for e in explained}
 
     return explain

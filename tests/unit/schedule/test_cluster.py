@@ -154,7 +154,7 @@ def test_a_worker_with_another_program_is_refused(
     found = run(obligations, options(cluster=cluster.address), on_result=join)
     assert len(cluster.processes) == 3
     assert [type(r.verdict) for r in found.results] == [Proved if n % 3 else Unknown for n in range(16)]
-    with pytest.raises(ClusterProblem, match="other versions: tlaverify"):
+    with pytest.raises(ClusterProblem, match="different versions: tlaverify"):
         run(obligations, options(cluster=cluster.address))
 
 
