@@ -31,6 +31,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.assumption_units import (
     added_assumption,
@@ -119,6 +120,8 @@ class ProofBuilder:
                 self._repeated[own] = h.statement
                 self._origins[own] = plan.problem.additions.assumed.get(h.name, "")
         taken.update(self._repeated)
+        stated = (h.statement for h in assumed if isinstance(h.statement, Term))
+        self._assumed_predicates = self.called(_named_conjuncts(stated, self._system))
         self.assumed = [
             *citable,
             *self._repeated,
@@ -323,7 +326,8 @@ class ProofBuilder:
         optional = self.plan.problem.from_model if earlier else self.plan.optional
         assumed = (n for n in self.assumed if step.optional or self._repeated.get(n) not in optional)
         about_sets = (self._corollaries.get(f, f) for f in step.facts or () if f != SUMS)
-        proof = ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
+        expanded = tuple(dict.fromkeys((*definitions, *self._assumed_predicates)))
+        proof = ByProof((*facts, *assumed, *about_sets, *self._pragmas), expanded)
         if key:
             proof = self._with_symbols(proof, step.helpers or Helpers.EQUATIONS)
         if key and SUMS in (step.facts or ()):
@@ -406,6 +410,16 @@ class ProofBuilder:
         """The formula in one line, in parentheses unless it applies a definition."""
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return self._line(formula) if named else f"({self._line(formula)})"
+
+
+def _named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:
+    """The definitions without parameters that are conjuncts.  ``ASSUME P`` says nothing without ``DEF P``."""
+    for formula in formulas:
+        if isinstance(formula, Apply) and not formula.args and formula.op in system.own:
+            yield formula.op
+            yield from _named_conjuncts([system.own[formula.op].body], system)
+        elif is_builtin(formula, "/\\"):
+            yield from _named_conjuncts(formula.args, system)
 
 
 def _has_premises(types: Conjunct) -> bool:
