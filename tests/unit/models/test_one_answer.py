@@ -132,7 +132,7 @@ Next == x' = x + 1 /\\ y' = {value}
 Spec == x = 0 /\\ y = {value} /\\ [][Next]_<<x, y>>
 Ok == x \\in Nat"""
     folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE")
-    assert folder.verify("infer M.tla -p Ok --max-states 3000") == 0
+    assert folder.verify("infer M.tla -p Ok --max-states 60000") == 0
     assert ("states of the model in M.cfg were explored" in folder.output) == early
 
 

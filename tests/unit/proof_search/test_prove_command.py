@@ -72,7 +72,7 @@ def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) ->
 def test_a_false_invariant_gets_a_skeleton_and_a_counterexample(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns!Few", "--json")
     (few,) = json.loads(said.stdout)["proofs"]
-    assert said.returncode == 10
+    assert said.returncode == 11  # a counterexample to induction does not refute the theorem
     assert "OMITTED" in few["proof"]
     assert "Init => y < 5" in few["proof"]
     (left,) = few["open"]

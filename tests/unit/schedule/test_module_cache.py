@@ -143,7 +143,7 @@ def test_what_does_not_last_is_not_kept(proof: Proved) -> None:
     ]
     for one in short:
         assert not is_reproducible(one)
-        with pytest.raises(ValueError, match="other results"):
+        with pytest.raises(ValueError, match="may differ"):
             pack(record(result(proof), one), KEY)
     assert is_reproducible(result(proof, attempt(timeout), attempt(UNSAT)))
 

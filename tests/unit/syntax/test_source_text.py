@@ -130,8 +130,8 @@ def test_unclosed(text: str, message: str) -> None:
     [
         ("", "no module"),
         ("A == 1", "no module"),
-        ("---- MODULE M ----\nA == 1", "does not end"),
-        ("---- MODULE M ----\n---- MODULE N ----\n====\n", "does not end"),
+        ("---- MODULE M ----\nA == 1", "unterminated module"),
+        ("---- MODULE M ----\n---- MODULE N ----\n====\n", "unterminated module"),
     ],
 )
 def test_no_module(text: str, message: str) -> None:

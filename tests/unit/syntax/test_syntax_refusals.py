@@ -19,7 +19,7 @@ from tlaverify.kernel.codes import CODES
         ("VARIABLE x y", (2, 12), "syntax", "unexpected y", ""),
         ("A = 3", (2, 5), "syntax", "unexpected 3", "with =="),
         ("A == [f EXCEPT ![x] == 3]", (2, 21), "syntax", "unexpected ==", "equality is written ="),
-        ("A == \\A x \\in S, y : z", (2, 20), "syntax", "without a bound", "every variable"),
+        ("A == \\A x \\in S, y : z", (2, 20), "syntax", "unbounded variables", "every variable"),
         ("A == “x”", (2, 6), "syntax", "U+201C", "ASCII"),
         ("A == x\\A", (2, 7), "syntax", "unexpected \\A", "blank"),
         ('A == "a\\q"', (2, 6), "syntax", "\\q is not an escape", "escapes are"),
