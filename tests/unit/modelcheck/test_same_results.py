@@ -19,7 +19,7 @@ from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
-from tlaverify.models.modelcheck.results import ASSERTIONS, EVALUATION, Progress, Status
+from tlaverify.models.modelcheck.results import ASSERTIONS, EVALUATION, ExplorationProgress, Status
 
 PLAIN = Resources(cells_from=inf, waves_from=inf)
 CACHED = Resources(cells_from=1, waves_from=0, workers_from=0)
@@ -109,7 +109,10 @@ def random_model(folder: Path, seed: int) -> TlcModel:
 
 
 def explored(
-    model: TlcModel, resources: Resources, limit: int, progress: Callable[[Progress], None] = lambda _: None
+    model: TlcModel,
+    resources: Resources,
+    limit: int,
+    progress: Callable[[ExplorationProgress], None] = lambda _: None,
 ) -> ModelChecker:
     system = model.system()
     checker = ModelChecker(model.finite(system), model.checks(system), progress=progress, resources=resources)
@@ -164,7 +167,7 @@ def children() -> set[int]:
 def test_a_worker_that_dies_loses_no_states(counters: TlcModel) -> None:
     others, killed = children(), []
 
-    def kill(progress: Progress) -> None:
+    def kill(progress: ExplorationProgress) -> None:
         if progress.states > 300 and not killed:
             killed.append(min(children() - others))
             os.kill(killed[0], signal.SIGKILL)
@@ -179,14 +182,14 @@ def test_a_worker_that_dies_loses_no_states(counters: TlcModel) -> None:
 def test_a_small_model_starts_no_process(counters: TlcModel) -> None:
     others, seen = children(), []
     explored(counters, Resources(jobs=4), 5_000, lambda now: seen.append((now, children() - others)))
-    assert seen[-1][0] == Progress(states=1_000, depth=28, queue=0)
+    assert seen[-1][0] == ExplorationProgress(states=1_000, depth=28, queue=0)
     assert not any(workers for _, workers in seen)
 
 
 def test_an_exploration_goes_on_after_an_interrupted_wave(counters: TlcModel) -> None:
     calls = iter(range(10**6))
 
-    def interrupt(_: Progress) -> None:
+    def interrupt(_: ExplorationProgress) -> None:
         if next(calls) in (100, 150):
             raise KeyboardInterrupt
 

@@ -120,8 +120,10 @@ def test_the_view_of_a_step_has_lines_and_no_names_from_inside(edit: Edit, tmp_p
                 },
             }
         )
-        (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
-        return dict(step)
+        while True:  # an update for the previous cursor may still be on its way
+            (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
+            if step and step["location"]["range"]["start"]["line"] == line - 1:
+                return dict(step)
 
     (obligation,) = view(23)["obligations"]
     assert not any("\n" in note["text"] for note in obligation["notes"])

@@ -15,16 +15,23 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks, not_checked
-from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
 from tlaverify.models.modelcheck.resources import NO_MEMORY, ONE_PROCESS, MemoryLimit, MemoryWatch, Resources
-from tlaverify.models.modelcheck.results import Check, CheckKind, Coverage, Finding, Progress, Status
+from tlaverify.models.modelcheck.results import (
+    Check,
+    CheckKind,
+    Coverage,
+    ExplorationProgress,
+    Finding,
+    Status,
+)
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, STATES_PER_BATCH, Traversal
 from tlaverify.models.modelcheck.violations import unconfirmed
-from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import SAMPLED, NotExplored, OutOfSteps
 
@@ -54,7 +61,7 @@ class ModelChecker:
         checks: Sequence[Check],
         undecided: Sequence[str] = (),
         violated: Callable[[Check, Finding], None] = lambda *_: None,
-        progress: Callable[[Progress], None] = lambda _: None,
+        progress: Callable[[ExplorationProgress], None] = lambda _: None,
         *,
         resources: Resources = ONE_PROCESS,
     ) -> None:
@@ -63,11 +70,11 @@ class ModelChecker:
         """The error that has ended the exploration."""
         self.out_of_memory = ""
         """Which limit on the memory has ended the exploration."""
-        self._graph: Final = StateGraph()
+        self._graph: Final = ExploredGraph()
         self._space: Final = StateSpace(model.instance, self._graph.level, resources.cells_from)
         self._memory: Final = MemoryWatch(resources.memory)
-        self._workers: Final = Workers(self._space, self._memory, lambda: progress(self._reached))
-        self._reached = Progress(0, 0, 0)
+        self._workers: Final = WaveWorkers(self._space, self._memory, lambda: progress(self._reached))
+        self._reached = ExplorationProgress(0, 0, 0)
         self._checks: Final = Checks(
             model,
             self._space,
@@ -235,7 +242,7 @@ class ModelChecker:
     def _take_stock(self) -> None:
         """Report the progress, and measure the memory."""
         graph = self._graph
-        self._reached = Progress(len(graph.parents), graph.depth(), len(graph.queue))
+        self._reached = ExplorationProgress(len(graph.parents), graph.depth(), len(graph.queue))
         # The caches stay small beside the graph, which is several times larger with edges.
         self._space.forest.room = len(graph.parents) // 4 + 4 * len(graph.edges)
         self._memory.planned = graph.next_growth() if graph.queue else 0

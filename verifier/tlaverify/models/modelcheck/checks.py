@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.kernel.term import Term, builtin
-from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import StepTest, StepTests
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import (
@@ -51,7 +51,7 @@ class Checks:
         self,
         model: FiniteModel,
         space: StateSpace,
-        graph: StateGraph,
+        graph: ExploredGraph,
         *,
         coverage: Callable[[], Coverage],
         undecided: Sequence[str],

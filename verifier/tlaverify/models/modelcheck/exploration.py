@@ -43,8 +43,8 @@ from tlaverify.models.modelcheck.results import (
     MODEL,
     Check,
     Coverage,
+    ExplorationProgress,
     Finding,
-    Progress,
     Status,
 )
 from tlaverify.models.modelcheck.warnings import replaced_in_instances, varying_constants
@@ -198,7 +198,7 @@ class Exploration:
     ) -> ModelChecker:
         started = time.perf_counter()
 
-        def progress(now: Progress) -> None:
+        def progress(now: ExplorationProgress) -> None:
             line = f"exploring the model in {self.model.name}: {now.states} states"
             if now.states > _FIRST_STATES:
                 rate = now.states / (time.perf_counter() - started)

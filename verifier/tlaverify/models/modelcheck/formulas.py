@@ -14,10 +14,10 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, compile_ground, ground_conjuncts
 from tlaverify.models.modelcheck.keys import KeySpace
-from tlaverify.models.modelcheck.trees import Node, Tree
+from tlaverify.models.modelcheck.trees import Tree, TreeNode
 from tlaverify.models.states.instance import FAILURES
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.states.tracking import Change, TrackedState, TrackedSuccessor
+from tlaverify.models.states.tracking import CellChange, TrackedState, TrackedSuccessor
 
 _MAX_CACHED: Final = 4096
 """The number of values that are kept by variables.  Breadth-first search often needs recent ones."""
@@ -71,7 +71,7 @@ class CachedTerm:
         roots, changed, selected = self._by_cells[0][0].roots, self._after, []
         for after in following:  # the hits of ``_of_step``, without the cost of a call
             found = roots.get((key ^ after) & changed.mask)
-            while type(found) is Node:
+            while type(found) is TreeNode:
                 found = found.table.get(key & found.field.mask)
             if found is None:
                 self._lookups -= 1
@@ -101,7 +101,7 @@ class CachedTerm:
         for tree, code in self._by_cells:  # an action has one tree at most
             self._lookups += 1
             found = tree.roots.get(change)
-            while type(found) is Node:
+            while type(found) is TreeNode:
                 found = found.table.get(key & found.field.mask)
             if found is not None or (found := self._track(tree, code, key, change)) is not None:
                 return found
@@ -145,13 +145,13 @@ class CachedTerm:
         for tree, code in self._by_cells:
             self._lookups += len(keys)
             root = tree.roots.get(0)
-            if len(keys) > 1 and type(root) is Node:  # often the first node decides, and few codes occur
+            if len(keys) > 1 and type(root) is TreeNode:  # often the first node decides, and few codes occur
                 codes = {*map(root.field.mask.__and__, keys)}
                 if all(root.table.get(code) is True for code in codes):
                     continue
             for key in keys:
                 found = root
-                while type(found) is Node:
+                while type(found) is TreeNode:
                     found = found.table.get(key & found.field.mask)
                 if found is None:
                     found, root = self._track(tree, code, key, 0), tree.roots.get(0)
@@ -169,7 +169,7 @@ class CachedTerm:
         state = TrackedState(space.tracker, key)
         try:
             if self._is_step:
-                after = TrackedSuccessor(state, (Change(change),) * len(space.layout.variables))
+                after = TrackedSuccessor(state, (CellChange(change),) * len(space.layout.variables))
                 found = bool(code.function(state, after, *code.arguments))
             else:
                 found = bool(code.function(state, *code.arguments))

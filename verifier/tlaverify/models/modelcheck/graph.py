@@ -12,7 +12,7 @@ from tlaverify.models.systems.system import Action
 
 
 @dataclass(slots=True)
-class StateGraph:
+class ExploredGraph:
     """The known states, by their keys.
 
     fingerprint  maps the keys of states that count as the same to one number; None if all keys differ.

@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.modelcheck.trees import Forest
-from tlaverify.models.states.cells import Layout, Memo, Projection
+from tlaverify.models.states.cells import Memo, Projection, StateLayout
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.tracking import Tracker
 
@@ -20,7 +20,7 @@ class KeySpace:
     def __init__(self, instance: Instance, cells_from: float) -> None:
         self.instance: Final = instance
         self.cells_from: Final = cells_from
-        self.layout: Final = Layout(instance.note_value)
+        self.layout: Final = StateLayout(instance.note_value)
         self.tracker: Final = Tracker(self.layout)
         self.forest: Final = Forest(self.layout)
         self.key: Final = self.layout.key

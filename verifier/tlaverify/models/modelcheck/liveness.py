@@ -25,7 +25,7 @@ from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.problems import NotExplored
 
 StepTest: TypeAlias = Callable[[int, int], bool]
@@ -122,7 +122,7 @@ class LassoSearch:
             self._empty.add(automaton)
         return None
 
-    def rule_out(self, formulas: Iterable[Ltl], workers: Workers, jobs: int) -> None:
+    def rule_out(self, formulas: Iterable[Ltl], workers: WaveWorkers, jobs: int) -> None:
         """Search the cases of the formulas side by side, so that ``find`` can skip those without a lasso."""
         if jobs == 1:
             return

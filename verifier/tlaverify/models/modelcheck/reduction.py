@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Symbol, Term, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Function, Model, Value, pairs
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.states.cells import Cell, Memo, Part, Projection
+from tlaverify.models.states.cells import Memo, Projection, StateCell, StatePart
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import components
 
@@ -45,13 +45,15 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
     if not seen and view is not None:
         terms = [view]  # as it is written, so that a failure has its place
     # A component of the view that is not a variable gets a cell of its own.
-    computed = [(space.evaluator(term, formula=False), Cell(layout)) for term in terms if term not in named]
+    computed = [
+        (space.evaluator(term, formula=False), StateCell(layout)) for term in terms if term not in named
+    ]
     visible = space.projection(seen)
 
     def viewed(key: int) -> int:
         return key & visible.mask | sum([cell.codes[value(key, key)] for value, cell in computed])
 
-    def images(part: Part) -> dict[int, list[int]]:
+    def images(part: StatePart) -> dict[int, list[int]]:
         """For the code of a value, the codes of its images under all permutations."""
         return Memo(
             lambda code: [code, *[part.codes[permute(part.values[code])] for permute in group[1:]]],

@@ -97,7 +97,7 @@ class ActionCoverage:
 
 
 @dataclass(frozen=True, slots=True)
-class Progress:
+class ExplorationProgress:
     """The number of known states, of those on the path to the newest, and of those still to be expanded."""
 
     states: int

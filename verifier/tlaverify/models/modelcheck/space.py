@@ -15,7 +15,7 @@ from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.resources import CELLS_FROM
-from tlaverify.models.modelcheck.transitions import OnFailure, Transitions
+from tlaverify.models.modelcheck.transitions import CachedTransitions, OnFailure
 from tlaverify.models.states.instance import Instance
 
 
@@ -33,11 +33,11 @@ class StateSpace(KeySpace):
         self._level_of: Final = level_of
 
     @cached_property
-    def transitions(self) -> Transitions:
-        return Transitions(self, self._level_of)
+    def transitions(self) -> CachedTransitions:
+        return CachedTransitions(self, self._level_of)
 
     def successors(self, key: int, failed: OnFailure | None = None) -> list[int]:
-        """The second states of ``Transitions.steps``."""
+        """The second states of ``CachedTransitions.steps``."""
         return [key ^ change for _, change in self.transitions.steps(key, failed)]
 
     def evaluator(

@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
 from tlaverify.models.modelcheck.keys import KeySpace
-from tlaverify.models.modelcheck.trees import GUARD_BITS, Node, Tree
+from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import CellSet, Memo, Projection
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import FAILURES
@@ -91,7 +91,7 @@ class _Guards:
         self._groups: dict[Projection, list[tuple[int, _Case]]] = {}
         for index, case in enumerate(cases):
             root = case.tree.roots.get(0)
-            if type(root) is Node and root.field.mask.bit_count() <= GUARD_BITS:
+            if type(root) is TreeNode and root.field.mask.bit_count() <= GUARD_BITS:
                 self._groups.setdefault(root.field, []).append((1 << index, case))
         self.tables: Final[list[tuple[Projection, dict[int, int]]]] = [
             (guard, {}) for guard, group in self._groups.items() if len(group) > 1
@@ -108,7 +108,7 @@ class _Guards:
                 table[code] = sum(
                     bit
                     for bit, root in roots
-                    if type(root) is Node and root.field is guard and root.table.get(code) == ()
+                    if type(root) is TreeNode and root.field is guard and root.table.get(code) == ()
                 )
 
 
@@ -116,7 +116,7 @@ class _TrackingFailed(Exception):
     """The cases of an action were replaced in the middle of a state."""
 
 
-class Transitions:
+class CachedTransitions:
     """The next-state relation on keys.  The constructor raises NotExplored if it cannot be compiled."""
 
     def __init__(self, space: KeySpace, level_of: Callable[[int], int] | None) -> None:
@@ -161,7 +161,7 @@ class Transitions:
         steps: list[tuple[int, int]] = []
         for case in guards.others[disabled]:
             found = case.tree.roots.get(0)
-            while type(found) is Node:
+            while type(found) is TreeNode:
                 found = found.table.get(key & found.field.mask)
             if found:
                 steps += found

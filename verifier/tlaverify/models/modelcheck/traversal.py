@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
-from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
@@ -19,7 +19,7 @@ from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import DEADLOCK
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.waves import Expectations, Waves
-from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 
 ITERATIONS_PER_STATE: Final = 2_000
@@ -41,10 +41,10 @@ class Traversal:
         self,
         model: FiniteModel,
         space: StateSpace,
-        graph: StateGraph,
+        graph: ExploredGraph,
         checks: Checks,
         *,
-        workers: Workers,
+        workers: WaveWorkers,
         resources: Resources,
     ) -> None:
         self._model, self._space, self._graph, self._checks = model, space, graph, checks

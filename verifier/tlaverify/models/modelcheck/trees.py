@@ -2,7 +2,7 @@
 
 A node looks at some cells of a key, and leads to a result or to another node:
 
-    while type(found) is Node:
+    while type(found) is TreeNode:
         found = found.table.get(key & found.field.mask)
 
 A result is stored only where the nodes above it cover all cells that were read for it.  Correctness needs
@@ -19,7 +19,7 @@ from functools import reduce
 from operator import or_
 from typing import Any, Final
 
-from tlaverify.models.states.cells import CellSet, Layout, Projection
+from tlaverify.models.states.cells import CellSet, Projection, StateLayout
 
 GUARD_BITS: Final = 10
 """The first cells that code reads get a node each, up to this many bits.  They often decide alone."""
@@ -31,7 +31,7 @@ _MAX_PROJECTIONS: Final = 20_000
 
 
 @dataclass(slots=True, eq=False)
-class Node:
+class TreeNode:
     field: Projection
     table: dict[int, Any]
 
@@ -47,7 +47,7 @@ class Tree:
 class Forest:
     """All trees of a state space.  When they hold more than ``room`` results, the largest starts anew."""
 
-    def __init__(self, layout: Layout) -> None:
+    def __init__(self, layout: StateLayout) -> None:
         self._layout, self._size = layout, 0
         self._trees: list[Tree] = []
         self.room = 0
@@ -74,8 +74,8 @@ class Forest:
         depth = bits = 0
         while missing:
             node = table.get(index)
-            if type(node) is not Node:
-                node = table[index] = Node(self._next_field(reads, missing, depth, bits), {})
+            if type(node) is not TreeNode:
+                node = table[index] = TreeNode(self._next_field(reads, missing, depth, bits), {})
                 size += _NODE_SIZE
             field = node.field
             table, index = node.table, key & field.mask

@@ -14,7 +14,7 @@ from itertools import chain
 from typing import Any, Final
 
 from tlaverify.models.evaluate.values import Boolean, Function, Model, Value, boolean
-from tlaverify.models.states.cells import Cell, Layout
+from tlaverify.models.states.cells import StateCell, StateLayout
 
 _FORMS: Final = (int, str, Boolean, Model, frozenset, tuple, Function)
 _SIZE_BYTES: Final = 8
@@ -31,7 +31,7 @@ class ValueLog:
     and later records refer to it by its position.
     """
 
-    def __init__(self, layout: Layout) -> None:
+    def __init__(self, layout: StateLayout) -> None:
         self._layout = layout
         self._length = memoryview(mmap.mmap(-1, _SIZE_BYTES)).cast("Q")
         self._file, self._read = os.memfd_create("values"), 0
@@ -61,7 +61,7 @@ class ValueLog:
         except Exception as error:  # as in ``_add``
             raise NotShared from error
 
-    def _add(self, cell: Cell, value: Value) -> int:
+    def _add(self, cell: StateCell, value: Value) -> int:
         self.catch_up()  # most of the reading happens without the lock
         try:
             os.lockf(self._file, os.F_LOCK, 0)
@@ -74,7 +74,7 @@ class ValueLog:
         finally:
             os.lockf(self._file, os.F_ULOCK, 0)
 
-    def _append(self, cell: Cell, value: Value) -> None:
+    def _append(self, cell: StateCell, value: Value) -> None:
         new_parts: list[tuple[int, Any]] = []
         record = marshal.dumps((cell.index, self._position(value, new_parts), new_parts))
         record = len(record).to_bytes(_SIZE_BYTES) + record

@@ -14,11 +14,11 @@ from itertools import chain, islice
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.models.modelcheck.graph import StateGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import Workers
+from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.problems import NotExplored
 
 _Origins: TypeAlias = dict[int, int]
@@ -58,7 +58,7 @@ class Waves:
     """Adds waves to a graph, as long as the expectations stay the same."""
 
     def __init__(
-        self, space: StateSpace, graph: StateGraph, workers: Workers, expected: Expectations
+        self, space: StateSpace, graph: ExploredGraph, workers: WaveWorkers, expected: Expectations
     ) -> None:
         self._space, self._graph, self._workers, self._expected = space, graph, workers, expected
         self._actions = len(space.instance.system.actions)

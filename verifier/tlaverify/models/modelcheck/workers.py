@@ -36,7 +36,7 @@ _ITERATIONS: Final = 100_000_000
 """After this many iterations in one chunk a worker gives up, and the caller's own limit decides."""
 
 
-class Workers:
+class WaveWorkers:
     """The processes that help with one state space.  There are none before ``start`` and after ``stop``.
 
     waiting  is called now and then in the calling process.  It may raise KeyboardInterrupt.

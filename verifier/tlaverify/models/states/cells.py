@@ -53,7 +53,7 @@ class Projection:
     mask: int
 
 
-class Part:
+class StatePart:
     """A variable, or an entry of a split function.
 
     field    its cells.
@@ -67,27 +67,29 @@ class Part:
     domains: Projection
     values: dict[int, Any]
     codes: dict[Any, int]
-    entries: dict[Value, Part]
+    entries: dict[Value, StatePart]
 
 
-class Cell(Part):
+class StateCell(StatePart):
     """A part that is not split.  Its first value has the code 0."""
 
     __slots__ = ("index",)
 
-    def __init__(self, layout: Layout, domains: CellSet = 0) -> None:
+    def __init__(self, layout: StateLayout, domains: CellSet = 0) -> None:
         self.index = len(layout.cells)
         self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
         self.values, self.codes, self.entries = {}, Memo(lambda value: layout.on_new(self, value)), {}
         layout.cells.append(self)
 
 
-class SplitFunction(Part):
+class SplitFunction(StatePart):
     """A function with one part for each argument, and a spare cell for all values of another form."""
 
     __slots__ = ("_codes", "_fields", "_type", "spare")
 
-    def __init__(self, layout: Layout, form: Any, spare: Cell, entries: dict[Value, Part]) -> None:
+    def __init__(
+        self, layout: StateLayout, form: Any, spare: StateCell, entries: dict[Value, StatePart]
+    ) -> None:
         self.spare, self.entries, self.domains, self._type = spare, entries, spare.domains, form
         self.field = layout.projection([spare, *entries.values()])
         self.values, self.codes = Memo(self._decode, _RECENT_FUNCTIONS), Memo(self._encode, _RECENT_FUNCTIONS)
@@ -110,7 +112,7 @@ class SplitFunction(Part):
         return self.spare.codes[value]
 
 
-class Layout:
+class StateLayout:
     """The cells of all variables.
 
     note  is called with each new value of a variable that is stored as a whole.
@@ -120,11 +122,11 @@ class Layout:
         self._note, self._width = note, 0
         self._fields: list[tuple[dict[int, Any], Projection]] = []
         self._wanted: dict[tuple[int, ...], Projection] = {}
-        self.cells: Final[list[Cell]] = []
-        self.variables: list[Part] = []
+        self.cells: Final[list[StateCell]] = []
+        self.variables: list[StatePart] = []
         """Empty until the first state is encoded."""
         self.projections: Final = Memo(self._project)
-        self.on_new: Callable[[Cell, Value], int] = self.add
+        self.on_new: Callable[[StateCell, Value], int] = self.add
         """Gives a new value its code.  Processes that share the layout must agree on the order."""
         self.stored = 0
         """The number of elements in all stored values, as a measure of the memory that they take."""
@@ -132,7 +134,7 @@ class Layout:
     def _project(self, cells: CellSet) -> Projection:
         return Projection(cells, sum(c.field.mask for c in self.cells if cells >> c.index & 1))
 
-    def projection(self, parts: Iterable[Part]) -> Projection:
+    def projection(self, parts: Iterable[StatePart]) -> Projection:
         """The cells of disjoint parts."""
         return self.projections[sum(part.field.cells for part in parts)]
 
@@ -142,7 +144,7 @@ class Layout:
             return self.projection(self.variables[i] for i in indices)
         return self._wanted.setdefault(tuple(indices), Projection(0, 0))
 
-    def add(self, cell: Cell, value: Any) -> int:
+    def add(self, cell: StateCell, value: Any) -> int:
         """The code of a value; the next free one if the value is new."""
         if value in cell.codes:
             return cell.codes[value]
@@ -157,7 +159,7 @@ class Layout:
         cell.codes[value] = code
         return code
 
-    def _widen(self, cell: Cell) -> int:
+    def _widen(self, cell: StateCell) -> int:
         bit = 1 << self._width
         self._width += 1
         for projection in (*self.projections.values(), *self._wanted.values()):
@@ -178,8 +180,8 @@ class Layout:
     def state(self, key: int) -> tuple[Value, ...]:
         return tuple([values[key & field.mask] for values, field in self._fields])
 
-    def _split(self, value: Value, domains: CellSet, room: int) -> Part:
-        cell = Cell(self, domains)
+    def _split(self, value: Value, domains: CellSet, room: int) -> StatePart:
+        cell = StateCell(self, domains)
         if (
             isinstance(value, tuple | Function)
             and 0 < len(value) <= room

@@ -10,19 +10,19 @@ from collections.abc import Callable, Iterable
 from typing import Any, Final, TypeAlias
 
 from tlaverify.models.evaluate.values import Function, Value, pairs
-from tlaverify.models.states.cells import CellSet, Layout, Memo, Part
+from tlaverify.models.states.cells import CellSet, Memo, StateLayout, StatePart
 from tlaverify.models.states.compile.computed import apply, update
 
 CellPath: TypeAlias = Any
 """The index of a variable, or a tuple of that index and arguments: ``(2, p, q)`` for ``f[p][q]``."""
-_Place: TypeAlias = tuple[Part, tuple[Value, ...], CellSet]
+_Place: TypeAlias = tuple[StatePart, tuple[Value, ...], CellSet]
 """The smallest part that holds a path, the remaining arguments, and the cells that determine the value."""
 _Same: TypeAlias = Callable[[Value, Value], bool]
 
 _MAX_PATHS: Final = 20_000
 
 
-class Change(int):
+class CellChange(int):
     """A variable's next value, as the bits in which the next key differs.  No TLA+ value has this type."""
 
     __slots__ = ()
@@ -31,7 +31,7 @@ class Change(int):
 class Tracker:
     """What the tracked states of one layout share."""
 
-    def __init__(self, layout: Layout) -> None:
+    def __init__(self, layout: StateLayout) -> None:
         self.layout: Final = layout
         self.usual_places: Final = Memo[CellPath, _Place](lambda path: self.place(path, 0), _MAX_PATHS)
 
@@ -69,8 +69,8 @@ class TrackedState(dict[CellPath, Any]):
         return value
 
     def after(self, assigned: Any, path: CellPath) -> Any:
-        """The value at a path into a primed variable, to which a value or a Change was assigned."""
-        if type(assigned) is Change:
+        """The value at a path into a primed variable, to which a value or a CellChange was assigned."""
+        if type(assigned) is CellChange:
             return self.read(path, assigned)
         for argument in () if type(path) is int else path[1:]:
             assigned = apply(assigned, argument)
@@ -85,7 +85,7 @@ class TrackedState(dict[CellPath, Any]):
         self.reads.append(entry.domains.cells)
         return part.values[0]
 
-    def edit(self, change: int, path: CellPath, new: Callable[[Any], Any]) -> Change:
+    def edit(self, change: int, path: CellPath, new: Callable[[Any], Any]) -> CellChange:
         """Add ``!path = new(@)`` to a change."""
         key = self._key ^ change
         part, rest, cells = self._tracker.usual_places[path]
@@ -94,10 +94,10 @@ class TrackedState(dict[CellPath, Any]):
         code = key & part.field.mask
         value = _updated(part.values[code], rest, new) if rest else new(part.values[code])
         self.reads.append(cells)
-        return Change(change ^ code ^ part.codes[value])
+        return CellChange(change ^ code ^ part.codes[value])
 
     def override(self, variable: int, first: Any, merged: Callable[[Any, Any], Any]) -> Any:
-        """``first @@ variable``; as a Change if the domain stays the same."""
+        """``first @@ variable``; as a CellChange if the domain stays the same."""
         own = self.outline(variable)
         functions = isinstance(first, tuple | Function) and isinstance(own, tuple | Function)
         if not functions or not pairs(first).keys() <= pairs(own).keys():
@@ -108,8 +108,8 @@ class TrackedState(dict[CellPath, Any]):
         return change
 
     def equal(self, variable: int, left: Any, right: Any, same: _Same) -> bool:
-        """Compare two next values of a variable, each a value or a Change."""
-        if type(left) is not Change or type(right) is not Change:
+        """Compare two next values of a variable, each a value or a CellChange."""
+        if type(left) is not CellChange or type(right) is not CellChange:
             return same(self.after(left, variable), self.after(right, variable))
         part, difference, path = self._tracker.layout.variables[variable], left ^ right, [variable]
         if not difference & part.field.mask:
@@ -126,7 +126,7 @@ class TrackedState(dict[CellPath, Any]):
         for step in steps:
             change = 0
             for variable in active:
-                if type(assigned := step[variable]) is Change:
+                if type(assigned := step[variable]) is CellChange:
                     change ^= assigned
                 else:
                     part = variables[variable]
@@ -138,7 +138,7 @@ class TrackedState(dict[CellPath, Any]):
 
 
 class TrackedSuccessor(dict[CellPath, Any]):
-    """The second state of a step.  It has a value or a Change for each variable."""
+    """The second state of a step.  It has a value or a CellChange for each variable."""
 
     __slots__ = ("_before", "assigned")
 
@@ -153,7 +153,7 @@ class TrackedSuccessor(dict[CellPath, Any]):
         return self[path]
 
 
-KEPT: Final = Change(0)
+KEPT: Final = CellChange(0)
 
 
 def _constantly(value: Value) -> Callable[[Value], Value]:
@@ -164,7 +164,7 @@ def _updated(function: Any, path: tuple[Value, ...], new: Callable[[Any], Any]) 
     return update(function, path[0], (lambda old: _updated(old, path[1:], new)) if path[1:] else new)
 
 
-def _differing_entry(part: Part, difference: int) -> tuple[Any, Part] | None:
+def _differing_entry(part: StatePart, difference: int) -> tuple[Any, StatePart] | None:
     """An entry in which two keys differ, if both have the function in its split form."""
     for argument, entry in part.entries.items():
         if difference & entry.field.mask and not difference & entry.domains.mask:

@@ -22,7 +22,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import with_theorem, with_units
-from tlaverify.search.repair.polish.found import FoundProof
+from tlaverify.search.repair.polish.found import ProofOfCheck
 from tlaverify.search.repair.polish.run import polished, proves_all
 from tlaverify.search.repair.protected import digest
 from tlaverify.search.repair.statements import inductions, name_of, named_units, names_in, substeps, used_by
@@ -38,13 +38,15 @@ def theorem_name(check: str) -> str:
     return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
 
 
-def found_proofs(report: InferReport) -> dict[str, FoundProof]:
+def found_proofs(report: InferReport) -> dict[str, ProofOfCheck]:
     """The proof of each proved check, by the check's name."""
     proved = (a for a in report.answers if a.attempt is not None and a.attempt.proved)
-    return {a.check.name: FoundProof.of(theorem_name(a.check.name), a, report.subject.system) for a in proved}
+    return {
+        a.check.name: ProofOfCheck.of(theorem_name(a.check.name), a, report.subject.system) for a in proved
+    }
 
 
-def checked_module(bench: Workbench, proofs: Sequence[FoundProof], recipe: Recipe) -> str | None:
+def checked_module(bench: Workbench, proofs: Sequence[ProofOfCheck], recipe: Recipe) -> str | None:
     """One module from the proofs of single checks.
 
     Returns None unless the result is fully proved, has a theorem for each check, and adds no assumption.
@@ -65,7 +67,7 @@ def checked_module(bench: Workbench, proofs: Sequence[FoundProof], recipe: Recip
     return version.text if proves_all(bench, version, proofs) else None
 
 
-def text_of(proof: FoundProof, workspace: Workspace, prover: Prover) -> str:
+def text_of(proof: ProofOfCheck, workspace: Workspace, prover: Prover) -> str:
     """A module with just this proof, from which a repair can take lemmas and steps."""
     module = proof.checked.module
     version = polished(Workbench(module.path, module.roots, workspace, prover), [proof])
@@ -145,7 +147,7 @@ def has_theorem_of(version: Version, proof: Version) -> bool:
     return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
 
 
-def theorem_for(version: Version, proof: FoundProof) -> ast.Theorem | None:
+def theorem_for(version: Version, proof: ProofOfCheck) -> ast.Theorem | None:
     """The theorem of ``version`` that states what the proof has proved."""
     bare = replace(version.module, assumes=())
     return next(
@@ -153,7 +155,7 @@ def theorem_for(version: Version, proof: FoundProof) -> ast.Theorem | None:
     )
 
 
-def gained_assumptions(version: Version, proof: FoundProof) -> list[str]:
+def gained_assumptions(version: Version, proof: ProofOfCheck) -> list[str]:
     """The module's own ASSUMEs on which the proof's theorem rests, although the proof did without them."""
     if (theorem := theorem_for(version, proof)) is None:
         return []

@@ -60,7 +60,7 @@ def read(w: TermCompiler, term: Term, here: CodeScope, only_domain: bool = False
 
 
 def next_value(w: TermCompiler, variable: Symbol, term: Term, here: CodeScope) -> str | None:
-    """Translate a term that modifies the variable's current value.  The result may be a ``Change``."""
+    """Translate a term that modifies the variable's current value.  The result may be a ``CellChange``."""
     if not w.tracked:
         return None
     if is_builtin(term, "IF"):

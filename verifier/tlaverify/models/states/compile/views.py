@@ -63,7 +63,7 @@ class StateView:
     codes  the expression for each variable's value; None if it has no value yet.
     text   the expression for the whole state.
     assigned  the Python variables that an action has assigned.
-    tracked   whether these may hold a ``tracking.Change`` in place of a value.
+    tracked   whether these may hold a ``tracking.CellChange`` in place of a value.
     """
 
     codes: Mapping[Symbol, str | None]

@@ -29,7 +29,7 @@ from tlaverify.search.repair.workbench import Workbench
 
 
 @dataclass(frozen=True)
-class FoundProof:
+class ProofOfCheck:
     """An attempt that has proved the conjecture.  ``theorem`` is the preferred name for the result."""
 
     theorem: str
@@ -46,15 +46,17 @@ class FoundProof:
         return outcome.checked
 
     @staticmethod
-    def of(theorem: str, answer: CheckAnswer, system: TransitionSystem) -> FoundProof:
+    def of(theorem: str, answer: CheckAnswer, system: TransitionSystem) -> ProofOfCheck:
         """The proof of a proved check of the system."""
         assert answer.attempt is not None and answer.attempt.proved
         claim = answer.check.formula or builtin("ENABLED", system.next)
         claim = claim if answer.check.kind is CheckKind.PROPERTY else builtin("[]", claim)
         asked = Conjecture(system.module, builtin("=>", system.specification, claim))
-        return FoundProof(theorem, answer.attempt, asked)
+        return ProofOfCheck(theorem, answer.attempt, asked)
 
-    def without(self, assumptions: Iterable[Term], workspace: Workspace, prover: Prover) -> FoundProof | None:
+    def without(
+        self, assumptions: Iterable[Term], workspace: Workspace, prover: Prover
+    ) -> ProofOfCheck | None:
         """The same proof of an invariant without these assumptions; None if a step needs them.
 
         A search has little time to test which assumptions it has used.  Raises KeyboardInterrupt.
@@ -113,7 +115,7 @@ class FoundProof:
                     yield names[reason.lemma], plan.invariant.goal.name, reason.action
 
 
-def simpler_lemmas(bench: Workbench, proofs: Iterable[FoundProof]) -> dict[Term, Term]:
+def simpler_lemmas(bench: Workbench, proofs: Iterable[ProofOfCheck]) -> dict[Term, Term]:
     """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
     found: dict[Term, Term] = {}
     for proof in (p for p in proofs if p.builder.whole in p.units):

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.plan import THEOREMS
-from tlaverify.search.repair.polish.found import FoundProof
+from tlaverify.search.repair.polish.found import ProofOfCheck
 from tlaverify.search.repair.polish.invariant import (
     AND,
     STUTTERING,
@@ -50,7 +50,7 @@ class JoinedProofs:
     theorems      the name of the final theorem of each proof.
     """
 
-    def __init__(self, proofs: Sequence[FoundProof], simpler: Mapping[Term, Term], shared: bool) -> None:
+    def __init__(self, proofs: Sequence[ProofOfCheck], simpler: Mapping[Term, Term], shared: bool) -> None:
         """``shared``: whether the proofs may share an invariant."""
         self._proofs, self._simpler, self._shared = proofs, simpler, shared
         self.above: Final[dict[str, ModuleUnit]] = {}
@@ -110,7 +110,7 @@ class JoinedProofs:
         self._taken.add(name := unused_name(preferred, self._taken))
         return name
 
-    def _add(self, proof: FoundProof) -> None:
+    def _add(self, proof: ProofOfCheck) -> None:
         builder, plan, names = proof.builder, proof.checked.plan, dict[str, str]()
         *units, last = proof.units.values()
         formulas = {c.name: c.formula for c in plan.invariant.conjuncts}
@@ -139,7 +139,7 @@ class JoinedProofs:
             (self.above if keyword == "ASSUME" else place)[name] = new
         return self._by_content[content]
 
-    def _conjunct(self, proof: FoundProof, unit: ModuleUnit, formula: Term) -> str:
+    def _conjunct(self, proof: ProofOfCheck, unit: ModuleUnit, formula: Term) -> str:
         """Define a conjunct.  Returns its name; empty if it says nothing."""
         invariant, formula = proof.checked.plan.invariant, self._simpler.get(formula, formula)
         text, is_goal = proof.text(formula), unit.name == invariant.goal.name
@@ -157,7 +157,7 @@ class JoinedProofs:
             self.above[name] = replace(unit, name=name, statement=text)
         return self._by_content[content]
 
-    def _invariant(self, proof: FoundProof) -> SharedInvariant:
+    def _invariant(self, proof: ProofOfCheck) -> SharedInvariant:
         """An assumption that fixes a constant would restrict all theorems, so it gets its own invariant."""
         builder, system = proof.builder, proof.checked.plan.problem.system
         added = (
@@ -180,7 +180,7 @@ class JoinedProofs:
             )
         return self.invariants[key]
 
-    def _induction(self, proof: FoundProof, names: dict[str, str]) -> dict[str, str]:
+    def _induction(self, proof: ProofOfCheck, names: dict[str, str]) -> dict[str, str]:
         """Add the proof's conjuncts to the invariant, and the invariant's names to ``names``.
 
         Returns the renaming for the theorems that cite the consecution for the actions that it implies.

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from tlaverify.check.session.certificate import certify_module, mismatch
-from tlaverify.search.repair.polish.found import FoundProof, simpler_lemmas
+from tlaverify.search.repair.polish.found import ProofOfCheck, simpler_lemmas
 from tlaverify.search.repair.polish.join import JoinedProofs
 from tlaverify.search.repair.polish.needs import explain_lemmas, with_fewer_definitions
 from tlaverify.search.repair.workbench import Version, Workbench
@@ -14,7 +14,7 @@ from tlaverify.search.repair.workbench import Version, Workbench
 
 def polished(
     bench: Workbench,
-    proofs: Sequence[FoundProof],
+    proofs: Sequence[ProofOfCheck],
     finish: Callable[[Version], Version] = lambda version: version,
 ) -> Version | None:
     """The most readable module that is fully proved and has the theorem of each proof; None if there is none.
@@ -35,7 +35,7 @@ def polished(
     return None
 
 
-def proves_all(bench: Workbench, version: Version, proofs: Sequence[FoundProof]) -> bool:
+def proves_all(bench: Workbench, version: Version, proofs: Sequence[ProofOfCheck]) -> bool:
     """Whether each step is proved, and the certificate finds each proof's theorem and no new ASSUME."""
     if not version.readable or version.errors:
         return False
