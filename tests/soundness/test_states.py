@@ -87,3 +87,18 @@ def test_random_formulas(tmp_path: Path) -> None:
     check()
     assert FOUND["listed"] >= 500, FOUND
     assert FOUND["listed"] >= 0.5 * FOUND["known"], FOUND
+
+
+@pytest.mark.parametrize(
+    ("formula", "expected"),
+    [('{"a"} \\in {{}, {1}}', None), ('<<"a">> \\in {<<1>>}', None), ("{2} \\in {{}, {1}}", False)],
+)
+def test_membership_compares_the_kinds_inside_a_value(
+    tmp_path: Path, formula: str, expected: bool | None
+) -> None:
+    path = tmp_path / "R.tla"
+    path.write_text(f"---- MODULE R ----\nVARIABLE v\nTHEOREM {formula} OBVIOUS\n====", encoding="utf-8")
+    program = load_module(path, known=LIBRARY)
+    (obligation,) = (o for t in obligations_of(program.main, program) for o in t.obligations)
+    for meaning in interpretations(obligation, 1):
+        assert listed(program.main, obligation, meaning) is expected

@@ -113,7 +113,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         if isinstance(known, LazySet):
             return f"{w.keep(member_of(known, w.like_tlc))}({x})"
         only = next(iter(types)).__name__ if len(types) == 1 else ""
-        if only == "Model" or (only and w.kind(item, here) == only):
+        if only == "Model" or (only in SIMPLE and w.kind(item, here) == only):
             return f"({x} in {w.keep(known)})"
         if only in ("int", "str") and len(x) <= _MAX_DUPLICATED_CHARS:
             found = w.keep(known)
@@ -124,7 +124,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         kind = kind_in(w, item, here)
         if kind is not None:
             return f"({w.value(item, here)} in {w.sets.name(code, kind)})"
-    if w.kind(item, here) == w.elements_kind(s, here) != "":
+    if w.kind(item, here) == w.elements_kind(s, here) in SIMPLE:
         return f"({w.value(item, here)} in {w.value(s, here)})"
     if w.kind(item, here) == "Model" and not w.may_be_raw(s, here):
         return f"contains({w.value(s, here)}, {w.value(item, here)})"
