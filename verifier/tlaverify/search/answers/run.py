@@ -75,9 +75,9 @@ _EAGER_SECONDS: Final = 10.0
 """For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
-_RUN_SECONDS: Final = 85.0
+_RUN_SECONDS: Final = 75.0
 """If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
-_NAMED_BUDGET: Final = 3
+_NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
 _NARROWING_SHARE: Final = 0.1
 """The further share of the budget in which open invariants are tried with stronger assumptions."""
