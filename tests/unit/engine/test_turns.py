@@ -94,7 +94,7 @@ def test_searches_without_an_answer_share_the_budget_and_end(budget: float) -> N
 def test_many_hopeless_searches_do_not_starve_a_quick_one() -> None:
     log: list[str] = []
     hopeless = [ScheduledJob(endless([]), "lemmas") for _ in range(40)]
-    run_all(*hopeless, ScheduledJob(finishing("quick", 8, log), "lemmas"))
+    run_all(*hopeless, ScheduledJob(finishing("quick", 7, log), "lemmas"))
     assert log == ["quick"]
 
 

@@ -57,3 +57,15 @@ def test_a_property_is_proved_for_all_sizes(name: str) -> None:
     Path("M.cfg").write_text(model, encoding="utf-8")
     assert run(["infer", "M.tla", "--jobs", "1", "--write"]) == 0
     assert "\nASSUME" not in Path("MProof.tla").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(("local", "bound", "code"), [("", "N", 0), ("", "N - 1", 10), ("LOCAL ", "M", 0)])
+def test_an_assumption_may_be_the_name_of_a_definition(local: str, bound: str, code: int) -> None:
+    units = rf"""CONSTANTS M, N
+{local}Fits == M <= N
+ASSUME Given == M \in Nat /\ N \in Nat /\ Fits
+VARIABLE x
+Spec == x = 0 /\ [][x < M /\ x' = x + 1]_x
+Low == x \in 0..{bound}"""
+    Path("Fill.tla").write_text(f"---- MODULE Fill ----\nEXTENDS Integers\n{units}\n====\n", encoding="utf-8")
+    assert run(["infer", "Fill.tla", "--property", "Low", "--budget", "0.05", "--jobs", "1"]) == code

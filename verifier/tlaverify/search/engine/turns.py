@@ -23,7 +23,7 @@ from greenlet import getcurrent, greenlet
 from tlaverify.kernel.meter import METER, SECOND
 
 BUDGET: Final = 60.0
-"""The nominal seconds for all searches of a model, at budget 1.  With the exploration, a run has 90."""
+"""The nominal seconds for all searches of a model, at budget 1.  With the exploration, a run has 75."""
 _TURN: Final = 3 * SECOND // 2
 """Most proofs without lemmas fit into one turn.  A proof that is not interrupted can share its lemmas."""
 _GRACE: Final = SECOND // 10

@@ -121,7 +121,10 @@ class ProofBuilder:
                 self._origins[own] = plan.problem.additions.assumed.get(h.name, "")
         taken.update(self._repeated)
         stated = (h.statement for h in assumed if isinstance(h.statement, Term))
-        self._assumed_predicates = self.called(_named_conjuncts(stated, self._system))
+        predicates = self.called(_named_conjuncts(stated, self._system))
+        self._assumed_predicates = [
+            n for n in predicates if n.partition("!")[0] in self._system.module.exports
+        ]
         self.assumed = [
             *citable,
             *self._repeated,
