@@ -367,6 +367,16 @@ def test_memory_is_limited(obligation: Make, options: Settings) -> None:
     assert outcome.results[1].proved
 
 
+def test_the_memory_of_the_parent_does_not_count(
+    obligation: Make, options: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("tlaverify.solvers.pool._POLL_INTERVAL_S", 0.0)  # measure during a short job, too
+    ballast = b"x" * (400 << 20)
+    (result,) = run([obligation("smt: (assert false)")], options(jobs=1, memory=300)).results
+    del ballast
+    assert result.proved
+
+
 def test_endless_recursion_in_the_encoder(obligation: Make, options: Settings) -> None:
     obligations = [obligation("deep"), obligation("smt: (assert false)", "p")]
     (result, after) = run(obligations, options(jobs=1)).results

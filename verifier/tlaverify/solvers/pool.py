@@ -88,6 +88,7 @@ class _Worker:
         if context.get_start_method() == "forkserver":
             # this has no effect once the fork server is running
             context.set_forkserver_preload([factory.partition(":")[0]])
+        self._inherited: Final = (resident(os.getpid()) or 0) if forked else 0
         ours, theirs = context.Pipe()
         self.number: Final = number
         self.connection: Final[Connection] = ours
@@ -111,6 +112,10 @@ class _Worker:
         self.given = time.monotonic()
         self.deadline = self.given + START_TIMEOUT_S
         self.connection.send_bytes(packed)
+
+    def memory(self) -> int:
+        """The MiB in use, without the pages that the worker shares with a parent that may be large."""
+        return (resident(self.process.pid or 0) or 0) - self._inherited
 
     def kill(self) -> None:
         with contextlib.suppress(OSError, ValueError):
@@ -310,7 +315,7 @@ class Pool:
             if now > worker.deadline and not worker.connection.poll():
                 if not self._remove(worker, Death.HANG, "not responding", again):
                     yield job
-            elif self._memory and (resident(worker.process.pid or 0) or 0) > self._memory:
+            elif self._memory and worker.memory() > self._memory:
                 detail = f"more than {self._memory} MiB"
                 if not self._remove(worker, Death.MEMORY, detail, again):
                     yield job
