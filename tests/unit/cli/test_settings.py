@@ -81,7 +81,7 @@ def test_a_share_is_a_fraction_or_a_percentage(tmp_path, given, share):
 
 @pytest.mark.parametrize("given", ["5", "-1%", "101%", "nan", "many", "%", True])
 def test_an_invalid_share_is_refused(tmp_path, given):
-    with pytest.raises(UsageProblem, match="--recheck: expected .*%"):
+    with pytest.raises(UsageProblem, match=r"--recheck: expected .*%"):
         read_settings({"recheck": given}, {}, tmp_path)
 
 
