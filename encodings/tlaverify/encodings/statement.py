@@ -28,7 +28,7 @@ class TooLong(Exception):
 
 
 def require_short(scripts: Iterable[str]) -> None:
-    """Raise TooLong if the scripts of one obligation together are longer than a single one may be.
+    """Raise TooLong if the scripts of one obligation together exceed twice the limit for a single one.
 
     Cases multiply with the types of constants, and no budget would suffice to read so much.
     """

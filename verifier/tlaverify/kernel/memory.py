@@ -42,7 +42,7 @@ def available() -> int | None:
     for folder, limit, used in _CONTROL_GROUPS:
         with contextlib.suppress(OSError, ValueError, IndexError):  # without a limit, the file says "max"
             total = int(Path(folder, limit).read_bytes())
-            free.append(total - _number_after(used, f"{folder}/memory.stat") >> 20)
+            free.append((total - _number_after(used, f"{folder}/memory.stat")) >> 20)
     return min(free, default=None)
 
 
