@@ -32,7 +32,7 @@ MODELS = (
 )
 PARTS = {
     "states": (Operation.COMPILED_NODE, Operation.TRANSITION, Operation.EVALUATION),
-    "gates": (Operation.GROUND_FORMULA,),
+    "gates": (Operation.GROUND_FORMULA, Operation.GATE),
     "SAT": (Operation.SAT_PROPAGATION,),
     "learner": (Operation.LEARNER_NODE,),
     "proof text": (Operation.PROOF_CHARACTER,),

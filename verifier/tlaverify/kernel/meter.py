@@ -31,7 +31,9 @@ class Operation(IntEnum):
     """A successor of an explored state, or an edge of a graph in the search for lassos."""
     EVALUATION = 2_000
     """A step of the evaluator."""
-    GROUND_FORMULA = 24_000
+    GATE = 2_500
+    """A gate of a circuit that is built, looked up or evaluated."""
+    GROUND_FORMULA = 15_500
     """A formula that is added to a circuit."""
     SAT_PROPAGATION = 100
     """A literal that the SAT solver assigns."""

@@ -8,11 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from tlaverify.kernel.meter import Operation, charge
+
 Lit = int
 """A node's number, negative for its negation."""
 
 TRUE: Lit = 1
 FALSE: Lit = -1
+_GATES_PER_CHARGE = 1_000
 
 
 class Circuit:
@@ -30,6 +33,7 @@ class Circuit:
         self._next = 2
         self._limit = limit
         self._work = work
+        self._calls = 0
         self._groups: dict[Lit, frozenset[Lit]] = {}
         self.inputs: list[Lit] = []
 
@@ -53,6 +57,9 @@ class Circuit:
         return self._gates.get(node)
 
     def and_(self, parts: Iterable[Lit]) -> Lit:
+        self._calls += 1
+        if self._calls % _GATES_PER_CHARGE == 0:  # a single formula can have millions of gates
+            charge(Operation.GATE, _GATES_PER_CHARGE)
         if self._work is not None:
             self._work -= 1
             if self._work < 0:

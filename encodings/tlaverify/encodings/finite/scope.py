@@ -29,6 +29,7 @@ from tlaverify.encodings.finite.type_facts import TypeFacts, is_primed, is_symbo
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Kind, Str, Symbol, Term, is_builtin
@@ -406,13 +407,15 @@ class Unknowns:
                 raise TooLarge
             return v
 
-        return Candidate(
+        candidate = Candidate(
             {s: value(v) for s, v in self.grounder.constants.items()},
             {s: {a: value(v) for a, v in t.items()} for s, t in self._tables.items()},
             {s: value(v) for s, v in self.now.state.items()},
             {s: value(v) for s, v in self.next.state.items()},
             descending=self.scope.descending,
         )
+        charge(Operation.GATE, len(known))
+        return candidate
 
     def _holds(self, lit: Lit, true: frozenset[Lit], known: dict[Lit, bool]) -> bool:
         node = abs(lit)

@@ -9,6 +9,7 @@ from functools import reduce
 from itertools import islice
 from typing import Any, Final, NamedTuple, TypeAlias
 
+from tlaverify.kernel.meter import Operation, charge, checkpoint
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants import small_instances
@@ -101,6 +102,7 @@ class StateGraph:
         with suppress(NotExplored, OutOfSteps, RecursionError):
             function = (instance.predicate if formula else instance.function)(term, free)
             count = function.__code__.co_argcount - len(free)
+            instance.count_calls(function, len(places))
             for place in places:
                 try:
                     out.append(function(*place[:count], *arguments))
@@ -113,8 +115,10 @@ class StateGraph:
         """Evaluate a state predicate or an action on all steps."""
         key = formula, *(given[s] for s in _free(formula))
         if key not in self._truths:
+            checkpoint()
             reads = self.instance.reads(formula)
             classes = self._alike(reads.now, reads.after)
+            charge(Operation.TRANSITION, len(classes))
             found = list(
                 zip(self._on_steps(formula, given, [step for step, _ in classes]), classes, strict=True)
             )
