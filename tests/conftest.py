@@ -21,6 +21,7 @@ import pytest
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
+_LIVE_BLOCKS = [0]
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.
@@ -51,6 +52,15 @@ def own_cache_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def collected_garbage() -> None:
+    """The program hardly collects cycles, so a process that runs it often would grow, and fork slowly."""
+    if sys.getallocatedblocks() > _LIVE_BLOCKS[0] + 2_000_000:
+        gc.unfreeze()
+        gc.collect()
+        _LIVE_BLOCKS[0] = sys.getallocatedblocks()
 
 
 @pytest.fixture(scope="session")

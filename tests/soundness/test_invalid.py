@@ -17,6 +17,7 @@ from __future__ import annotations
 import os
 import re
 from functools import cache
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -84,19 +85,22 @@ def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: Sqlit
 
 
 def verdicts(
-    found: tuple[TheoremObligations, ...], strategy: str, answers: SqliteCache, budgets: dict[str, float]
-) -> dict[str, dict[str, Verdict]]:
-    """By solver and obligation.  Each obligation is encoded once for all solvers."""
-    out: dict[str, dict[str, Verdict]] = {solver: {} for solver in budgets}
-    for obligation in (o for t in found for o in t.obligations):
+    found: tuple[TheoremObligations, ...],
+    strategies: tuple[str, ...],
+    answers: SqliteCache,
+    budgets: dict[str, float],
+) -> dict[tuple[str, str], dict[str, Verdict]]:
+    """By strategy and solver, and then by obligation.  The strategies share their work on an obligation."""
+    out: dict[tuple[str, str], dict[str, Verdict]] = {way: {} for way in product(strategies, budgets)}
+    for obligation, strategy in product((o for t in found for o in t.obligations), strategies):
         known = immediate_verdict(obligation)
         queries: tuple[Query, ...] = ()
         try:
             queries = () if known else encode(obligation, strategy)
         except NotApplicable as problem:
             known = Unknown(str(problem))
-        for solver, outcomes in out.items():
-            outcomes[obligation.id] = known or proof(queries, solver, budgets[solver], answers)
+        for solver, budget in budgets.items():
+            out[strategy, solver][obligation.id] = known or proof(queries, solver, budget, answers)
     return out
 
 
@@ -119,17 +123,23 @@ def test_there_are_enough() -> None:
 
 
 @pytest.mark.parametrize(
-    "strategy", [pytest.param(s, marks=[pytest.mark.slow] if n else []) for n, s in enumerate(STRATEGIES)]
+    ("strategies", "budgets"),
+    [
+        pytest.param(STRATEGIES[:1], QUICK, id="first"),
+        pytest.param(STRATEGIES[1:], QUICK, id="others", marks=pytest.mark.slow),
+        pytest.param(STRATEGIES, THOROUGH, id="thorough", marks=pytest.mark.drill),
+    ],
 )
-@pytest.mark.parametrize(
-    "budgets", [QUICK, pytest.param(THOROUGH, marks=pytest.mark.drill)], ids=["quick", "thorough"]
-)
-def test_never_proved(strategy: str, budgets: dict[str, float], answers: SqliteCache) -> None:
-    for outcomes in verdicts(checked(), strategy, answers, budgets).values():
-        assert wrongly_proved(checked(), outcomes) == []
-        assert [f"{i}: {v.reason}" for i, v in outcomes.items() if isinstance(v, Error)] == []
+@pytest.mark.parametrize("half", [0, 1])
+def test_never_proved(
+    half: int, strategies: tuple[str, ...], budgets: dict[str, float], answers: SqliteCache
+) -> None:
+    own = checked()[half::2]
+    for way, outcomes in verdicts(own, strategies, answers, budgets).items():
+        assert wrongly_proved(own, outcomes) == [], way
+        assert [f"{i}: {v.reason}" for i, v in outcomes.items() if isinstance(v, Error)] == [], way
         # steps on the way to what is false hold as a rule: were nothing asked, all would pass
-        assert sum(isinstance(v, Proved) and v.solver in budgets for v in outcomes.values()) >= 20
+        assert sum(isinstance(v, Proved) and v.solver in budgets for v in outcomes.values()) >= 10, way
 
 
 def test_never_proved_by_temporal_reasoning(answers: SqliteCache) -> None:
@@ -156,5 +166,5 @@ def test_refused_or_unproved(path: Path, answers: SqliteCache) -> None:
     # An error in one theorem must not excuse the others.
     found, _ = generate(program.main, program)
     own = tuple(t for t in found if t.id.startswith(f"{path.stem}!") and t.keyword == "THEOREM")
-    by_solver = verdicts(own, "untyped", answers, THOROUGH)
+    by_solver = verdicts(own, ("untyped",), answers, THOROUGH)
     assert [wrongly_proved(own, outcomes) for outcomes in by_solver.values()] == [[], []]
