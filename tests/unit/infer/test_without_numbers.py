@@ -9,7 +9,7 @@ import pytest
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.invariance.certify.without_numbers import without_numbers
+from tlaverify.search.infer.clauses.without_numbers import without_numbers
 
 ALL = r"\A i \in Nat : "
 
@@ -28,6 +28,8 @@ def said(folder: Path, body: str, holds: bool = True) -> str:
         (r"x = i => i \in S", r"x \in S"),
         ("i <= x => i <= y", "x <= y"),
         ("x <= i => y <= i", "y <= x"),
+        (r"S # {} => x <= i \/ i <= y", "S # {} => x <= y + 1"),
+        (r"~((\A s \in S : s <= i) /\ i < x)", r"~(\A s \in S : s < x)"),
         (r"(\A s \in S : s <= i) => x <= i", r"~(\A s \in S : s < x)"),
         (r"~(y < i /\ 1 \in DOMAIN x /\ x[1] = i)", r"~(1 \in DOMAIN x /\ y < x[1])"),
     ],

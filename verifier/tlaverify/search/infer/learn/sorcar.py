@@ -13,6 +13,8 @@ from dataclasses import dataclass
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
 from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.without_numbers import keeps_numbers
 from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.infer.learn.cover import covers
 from tlaverify.search.infer.learn.generalise import refuter
@@ -33,6 +35,7 @@ class Sorcar(Learner):
         if written := state.written_against(cti):
             return written
         sample, row = cti.oracle.sample, cti.row
+        with_numbers: list[Lemma] = []  # the last resort, because solvers have no trigger for a number
         for variables in dict.fromkeys((cti.oracle.slice(cti), frozenset(sample.instance.system.variables))):
             usable = state.usable(sample, 1, variables)
             refute = refuter(state.generaliser, sample, row, usable)
@@ -47,9 +50,13 @@ class Sorcar(Learner):
                     refute=refute,
                 )
                 lemmas = dict.fromkeys(state.generaliser.lemma(sample, row, cover) for cover in found)
-                if new := cti.excluded_by(x for x in lemmas if x and x not in state.banned):
-                    return sorted(new, key=lambda x: x.weight)
-        return []
+                new = sorted(
+                    cti.excluded_by(x for x in lemmas if x and x not in state.banned), key=lambda x: x.weight
+                )
+                if provable := [x for x in new if not keeps_numbers(statement(x))]:
+                    return provable
+                with_numbers = with_numbers or new
+        return with_numbers
 
     def abandon(self, lemma: Lemma, cti: CTI, state: SynthesisState) -> None:
         super().abandon(lemma, cti, state)

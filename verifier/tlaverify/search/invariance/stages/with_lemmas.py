@@ -19,6 +19,7 @@ from tlaverify.models.traces.trace import Trace, search_instance
 from tlaverify.search.engine.turns import Cost, pause, share_left
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.without_numbers import readable
 from tlaverify.search.infer.cti.refusal import NotSearched
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
 from tlaverify.search.infer.learn.proof_graph import ProofGraph, split_by_action
@@ -41,7 +42,6 @@ from tlaverify.search.invariance.certify.repairs import (
     with_quick_facts,
 )
 from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.invariance.certify.without_numbers import readable
 from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.stages.state import InferenceRun

@@ -81,6 +81,14 @@ def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     return restated if len(bounds) == len(formula.bounds) or holds(restated) else formula
 
 
+def keeps_numbers(formula: Term) -> bool:
+    """Whether the lemma still quantifies over all numbers after ``without_numbers``."""
+    restated = without_numbers(formula, lambda _: True)
+    return isinstance(restated, Bind) and any(
+        is_builtin_of(b.domain, ("Nat", "Int")) for b in restated.bounds
+    )
+
+
 def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
     """``t = i => P(i)`` as ``P(t)`` (the one-point rule); also ``t <= i => P(i)`` if P is monotone.
 
@@ -116,9 +124,16 @@ def _slopes(number: Symbol, formula: Term) -> set[int]:
 
 def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
     """``u <= i => t <= i`` as ``~(u < t)``: it is enough to take the greatest ``i`` below ``t``."""
+    below = [t for t in given if is_builtin(t, "<") and t.args[0] == ref(number)]
+    given = [t for t in given if t not in below]
+    shown = [*shown, *(builtin("<=", *t.args[::-1]) for t in below)]  # the same clause
     about = [t for t in shown if number in t.free]
-    if len(about) != 1 or (term := _lower_bound(number, about[0])) is None:
+    upper = [t.args[1] for t in about if is_builtin(t, "<=") and t.args[0] == ref(number)]
+    lower = [bound for t in about if (bound := _lower_bound(number, t)) is not None]
+    if len(lower) != 1 or len(upper) != len(about) - 1:
         return None
+    (term,) = lower
+    near = [builtin("<=", term, builtin("+", bound, Num(1))) for bound in upper]  # t - 1 <= u
 
     def strict(premise: Term) -> Term:
         if isinstance(premise, Bind) and premise.binder in (Binder.FORALL, Binder.EXISTS):
@@ -127,9 +142,9 @@ def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
         return premise if lower is None else builtin("<", lower, term)
 
     premises = [strict(t) for t in given]
-    if any(number in t.free for t in premises):
+    if any(number in t.free for t in (*premises, *near)):
         return None
-    return premises, [t for t in shown if t not in about]
+    return premises, [*(t for t in shown if t not in about), *near]
 
 
 def _lower_bound(number: Symbol, formula: Term) -> Term | None:
