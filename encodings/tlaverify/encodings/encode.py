@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from itertools import islice
+from itertools import count, islice
 from typing import Final
 
 from tlaverify.encodings import smt
@@ -12,7 +12,7 @@ from tlaverify.encodings.confine import FormOptions
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
-from tlaverify.encodings.statement import MAX_TEXT, TooLong, require_short
+from tlaverify.encodings.statement import MAX_TEXT, TooLong, assertion_of, require_short
 from tlaverify.encodings.stating import Digests, Hint, Stating, apply_hint, digest, digests_of
 from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.dataclass import dataclass
@@ -49,11 +49,13 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-inst": _Strategy(_DEF, Splitting(instances=True)),
     "typed-sizes": _Strategy(_DEF, Splitting(instances=True, sizes=True)),
     "typed-cases": _Strategy(_DEF, Splitting(by_case=True, instances=True)),
+    "typed-horizon": _Strategy(_DEF, Splitting(horizon=True)),
     "typed-inl": _Strategy(_INLINE),
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
     "typed-inl-split": _Strategy(_INLINE, _BY_CONJUNCT),
     "untyped": _Strategy(_UNTYPED),
     "untyped-horizon": _Strategy(_UNTYPED, Splitting(horizon=True)),
+    "untyped-wide": _Strategy(_UNTYPED, Splitting(horizon=True, wide=True)),
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
     "numeric": _Strategy(_DEF, numeric=True),
@@ -63,16 +65,29 @@ STRATEGIES: Final[tuple[str, ...]] = tuple(_STRATEGIES)
 """The names of the exact encodings."""
 
 
-def encode(obligation: Obligation, strategy: str, hint: Hint | None = None) -> tuple[Query, ...]:
+def encode(
+    obligation: Obligation,
+    strategy: str,
+    hint: Hint | None = None,
+    on_query: Callable[[Query], None] = lambda _: None,
+) -> tuple[Query, ...]:
     """The queries of ``obligation`` under a strategy; the obligation is valid if all are unsatisfiable.
 
-    hint  which hypotheses of the obligation the queries state; by default, all.
+    hint      which hypotheses of the obligation the queries state; by default, all.
+    on_query  gets a copy of each query as soon as it is written.  It is not exact, so it proves nothing.
+              The callback may raise an exception to save the work on the others.  It must not encode.
 
     Raises NotApplicable if the strategy cannot encode the obligation, or if the hint names a hypothesis that
     it does not have.  Raises KeyError if ``strategy`` is not one of STRATEGIES.
     """
-    texts = _texts(obligation, strategy, lambda goals: apply_hint(hint, [g.hypotheses for g in goals]))
-    return exact_queries(obligation, [t for group in texts for t in group], f"{strategy}/{VERSION}")
+    name, parts = f"{strategy}/{VERSION}", count()
+    texts = _texts(
+        obligation,
+        strategy,
+        lambda goals: apply_hint(hint, [g.hypotheses for g in goals]),
+        lambda text: on_query(Query(obligation, text, name, next(parts), parts=0)),
+    )
+    return exact_queries(obligation, [t for group in texts for t in group], name)
 
 
 def encode_named(obligation: Obligation, strategy: str) -> tuple[tuple[Query, ...], ...]:
@@ -105,7 +120,10 @@ def form_digest(obligation: Obligation) -> str:
 
 
 def _texts(
-    obligation: Obligation, strategy: str, stating: Callable[[Sequence[OpenSequent]], list[Stating]]
+    obligation: Obligation,
+    strategy: str,
+    stating: Callable[[Sequence[OpenSequent]], list[Stating]],
+    on_text: Callable[[str], None] = lambda _: None,
 ) -> list[list[str]]:
     """The query texts for each sequent of ``obligation``; ``stating`` gets the sequents."""
     options, numeric = _STRATEGIES[strategy].options, _STRATEGIES[strategy].numeric
@@ -115,10 +133,14 @@ def _texts(
         out: list[list[str]] = []
         for goal, stated in zip(goals, stating(goals), strict=True):
             key = options, goal, stated, numeric
-            if key not in work.scripts:
-                work.scripts[key] = _scripts(goal, obligation.definitions, options, stated, numeric)
-            out.append(work.scripts[key])
-            require_short(text for group in out for text in group)
+            out.append(own := [])
+            for text in work.scripts.get(key) or _scripts(
+                goal, obligation.definitions, options, stated, numeric
+            ):
+                own.append(text)
+                require_short(text for group in out for text in group)
+                on_text(text)
+            work.scripts[key] = own  # only now is the list complete
         return out
 
 
@@ -163,8 +185,8 @@ class _Work:
     scripts: dict[tuple[FormOptions, OpenSequent, Stating, bool], list[str]]
 
 
-_MAX_EXPRESSIONS: Final = 10_000
-"""The largest number of SMT expressions kept between obligations, about 5 MB."""
+_MAX_EXPRESSIONS: Final = 40_000
+"""The largest number of SMT expressions kept between obligations, about 20 MB."""
 
 _latest: list[_Work] = []
 """The work for the last obligation, if any: the strategies for an obligation run one after the other."""
@@ -177,6 +199,7 @@ def _work_for(obligation: Obligation) -> _Work:
         if smt.table_size() > _MAX_EXPRESSIONS:
             while _prefixes:
                 _prefixes.popitem()[1].clear()
+            assertion_of.cache_clear()
             smt.forget()
         _latest[:] = [_Work(obligation, _prepared(obligation), {}, {})]
     return _latest[0]
@@ -195,16 +218,13 @@ def _scripts(
     options: FormOptions,
     stating: Stating,
     numeric: bool = False,
-) -> list[str]:
-    out: list[str] = []
+) -> Iterator[str]:
     for made in _shared_prefix(options).scripts(goal, definitions, stating, numeric):
-        if isinstance(
-            made, OpenSequent
-        ):  # the forms alone made it valid: let the solver prove it without forms
-            out.extend(_scripts(made, definitions, _STRATEGIES["untyped"].options, stating))
+        if isinstance(made, OpenSequent):
+            # The forms alone made it valid: let the solver prove it without forms.
+            yield from _scripts(made, definitions, _UNTYPED, stating)
         else:
-            out.append(made)
-    return out
+            yield made
 
 
 def _shared_prefix(options: FormOptions) -> SharedPrefix:

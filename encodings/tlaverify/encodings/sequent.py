@@ -73,6 +73,7 @@ class Splitting:
                  use equations as rewrite rules.
     sizes        with ``instances``: add facts about the cardinalities of finite sets.
     horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
+    wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
     """
 
     by_conjunct: bool = False
@@ -80,6 +81,7 @@ class Splitting:
     instances: bool = False
     sizes: bool = False
     horizon: bool = False
+    wide: bool = False
 
 
 def split(
@@ -118,7 +120,11 @@ def split(
                 out.append(_VALID)
             else:
                 known = tuple(map(equate_values, s2.hypotheses)) if how.instances else s2.hypotheses
-                out.append(OpenSequent(_within_horizon(known) if how.horizon else known, last, s2.constants))
+                out.append(
+                    OpenSequent(
+                        _within_horizon(known, how.wide) if how.horizon else known, last, s2.constants
+                    )
+                )
     return out or [_VALID]
 
 
@@ -127,9 +133,9 @@ def _conclusion(goal: Term) -> Term:
     return _conclusion(goal.args[1]) if is_builtin(goal, "=>") else goal
 
 
-def _within_horizon(hypotheses: tuple[Term, ...]) -> tuple[Term, ...]:
+def _within_horizon(hypotheses: tuple[Term, ...], wide: bool) -> tuple[Term, ...]:
     given = frozenset(hypotheses)
-    return tuple(rules.consequence(fact, given) for fact in within_horizon(hypotheses))
+    return tuple(rules.consequence(fact, given) for fact in within_horizon(hypotheses, wide))
 
 
 def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:

@@ -8,7 +8,7 @@ function of its sequent, whatever was encoded before.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import Final, TypeAlias
 
@@ -23,7 +23,7 @@ from tlaverify.encodings.rules.by_form import asserted
 from tlaverify.encodings.script import script
 from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.smt import FALSE, Expr
-from tlaverify.encodings.statement import SmtAssertion, require_short
+from tlaverify.encodings.statement import SmtAssertion, assertion_of
 from tlaverify.encodings.stating import EVERYTHING, Stating
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
@@ -66,7 +66,7 @@ class SharedPrefix:
         definitions: Mapping[Symbol, Definition],
         stating: Stating = EVERYTHING,
         numeric: bool = False,
-    ) -> list[str | OpenSequent]:
+    ) -> Iterator[str | OpenSequent]:
         """The scripts for a sequent: one for each combination of types of the constants with several types.
 
         stating  which hypotheses the scripts state.  The forms always come from all of them.
@@ -80,14 +80,11 @@ class SharedPrefix:
         """
         self._encoder.define(definitions)
         confinement = Confinement(goal, self._options)
-        out: list[str | OpenSequent] = []
         choice: dict[Symbol, int] | None = {}
         while choice is not None:
             made, alternatives = self._script(goal, confinement, choice, stating, numeric)
-            out.append(made)
-            require_short(text for text in out if isinstance(text, str))
+            yield made
             choice = _next_combination(choice, alternatives)
-        return out
 
     def clear(self) -> None:
         """Drop all hypotheses.  Their values refer to the encoder, and these cycles would keep the memory."""
@@ -134,7 +131,7 @@ class SharedPrefix:
             names = stating.names(hypotheses[:count])
             if any("|" in name or "\\" in name for name in names):
                 raise RuleError("the name of an assertion is no SMT-LIB symbol")
-            whole = [*statements, *map(SmtAssertion, ends)]
+            whole = [*statements, *map(assertion_of, ends)]
             if numeric:
                 return numeric_script(whole, names), alternatives
             return script(self._encoder, whole, names), alternatives
@@ -175,7 +172,7 @@ class SharedPrefix:
         except Exception:
             self._turn_back(here)
             raise
-        self._encoded.append(_Encoded(stamp, here, SmtAssertion(_marked(enc, hypothesis, e)), contradictory))
+        self._encoded.append(_Encoded(stamp, here, assertion_of(_marked(enc, hypothesis, e)), contradictory))
         return contradictory
 
     def _give_forms(self, steps: list[FormSource], choice: Mapping[Symbol, int]) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Final
 
 from tlaverify.encodings import smt
@@ -61,6 +61,12 @@ class SmtAssertion:
     def text(self) -> str:
         """The assertion in SMT-LIB."""
         return text(self.triggered)
+
+
+@cache
+def assertion_of(expression: Expr) -> SmtAssertion:
+    """One object for each expression, because most recur in many scripts.  Clear it with ``smt.forget``."""
+    return SmtAssertion(expression)
 
 
 def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:

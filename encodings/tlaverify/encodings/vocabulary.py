@@ -11,7 +11,7 @@ from tlaverify.encodings.closures import Closures, LiftedTerm
 from tlaverify.encodings.knowledge import Knowledge
 from tlaverify.encodings.names import SmtNames
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
-from tlaverify.encodings.statement import SmtAssertion
+from tlaverify.encodings.statement import SmtAssertion, assertion_of
 
 
 class Vocabulary(Knowledge):
@@ -174,7 +174,7 @@ class Vocabulary(Knowledge):
     def axiom(self, e: Expr) -> None:
         """Assert a definitional axiom."""
         if e != TRUE and e not in self.axioms:
-            self.axioms[e] = SmtAssertion(e)
+            self.axioms[e] = assertion_of(e)
 
     def closure(self, kind: str, x: Expr, body: Expr, *, total: bool = False) -> Expr:
         """The symbol for ``{x : body}`` (kind "set") or ``CHOOSE x : body`` (kind "choose"), of sort U.

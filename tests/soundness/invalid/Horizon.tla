@@ -23,4 +23,10 @@ THEOREM Hz08 == ASSUME NEW a \in S, ~(\A s \in S : \E n \in S : R(s, n)) PROVE ~
 \* the set of the inner variable depends on the outer one
 THEOREM Hz09 == ASSUME NEW a \in S, \A U \in SUBSET S : \A s \in U : \E n \in U : R(s, n), NEW V \in SUBSET S
   PROVE \E n \in V : R(a, n) OBVIOUS
+\* a variable that stays bound keeps its set, in which the witness need not be
+THEOREM Hz10 == ASSUME NEW a \in S, NEW f, \A s \in S : \E n \in f[s] : R(s, n),
+  \A t, s \in S : \E n \in f[s] : R(t, n) PROVE \E m, n \in f[a] : R(a, m) /\ R(m, n) OBVIOUS
+\* it does not trade places with the variable that selects the range
+THEOREM Hz11 == ASSUME NEW a \in S, NEW b \in T, NEW f, \A t \in T, s \in S : \E n \in f[s] : R(t, n)
+  PROVE \E n \in f[b] : R(a, n) OBVIOUS
 ====

@@ -7,4 +7,6 @@ THEOREM Own == ASSUME NEW a \in S, \A s \in S : \E n \in S : R(s, n) PROVE \E n 
 THEOREM Both == ASSUME NEW a \in S, NEW b \in T, \A s \in S, t \in T : \E n \in S : R(s, n) /\ R(t, n)
   PROVE \E n \in S : R(a, n) /\ R(b, n) OBVIOUS
 THEOREM Deeper == ASSUME NEW a \in S, \A s \in S : \E n \in S : R(s, n) PROVE \E m, n \in S : R(a, m) /\ R(m, n) OBVIOUS
+THEOREM Ranges == ASSUME NEW a \in S, NEW b \in T, NEW f, \A t \in T, s \in S : \E n \in f[s] : R(t, n)
+  PROVE \E n \in f[a] : R(b, n) OBVIOUS
 ====

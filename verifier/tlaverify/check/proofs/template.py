@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.edit import ModuleEditor
@@ -11,8 +12,17 @@ from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.language.syntax import ast
 
 
-def template_units(template: str, names: Mapping[str, str]) -> Iterator[ModuleUnit]:
+def template_units(template: str, names: Mapping[str, str]) -> tuple[ModuleUnit, ...]:
     """The units of the text, with other names for some identifiers."""
+    return _cached_units(template, tuple(names.items()))
+
+
+@lru_cache(16)  # a search writes the same units into hundreds of trial proofs
+def _cached_units(template: str, names: tuple[tuple[str, str], ...]) -> tuple[ModuleUnit, ...]:
+    return tuple(_read_units(template, dict(names)))
+
+
+def _read_units(template: str, names: Mapping[str, str]) -> Iterator[ModuleUnit]:
     editor = ModuleEditor(f"---- MODULE Template ----\n{renamed_text(template, names)}\n====")
     for unit in editor.tree.units:
         if isinstance(unit, ast.Theorem):

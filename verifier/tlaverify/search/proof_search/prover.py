@@ -120,6 +120,7 @@ class BudgetedProver:
             budget=self._options.budget * effort.factor,
             encodings=effort.encodings or self._options.encodings,
             refuter=refuter,
+            trial=True,
         )
         # A proof with other options would mislead ``_effort_for_similar``.
         is_new = [self._checker.known(o, options, any_effort=False) is None for o in obligations]

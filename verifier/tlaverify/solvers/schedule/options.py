@@ -39,6 +39,8 @@ class Options:
     hints       use what is known of earlier proofs (``schedule.hints``): faster, and no verdict changes.
     hint_files  the folders with files of hints.
     learn       find a hint for each obligation that has none.
+    trial       the obligations often fail, so each query is asked before the next one is written.
+                The encoder then gets the argument ``on_query``.
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 
@@ -59,4 +61,5 @@ class Options:
     hints: bool = False
     hint_files: tuple[str, ...] = ()
     learn: bool = False
+    trial: bool = False
     cluster: str = ""

@@ -13,7 +13,7 @@ A portfolio is a TOML file:
     options = { "smt.x" = 3 }     # the solver's own, for this pass
     budget = 2.0                  # nominal seconds for each query
     seed = 1                      # added to the run's seed
-    after_budget = true           # only if an earlier query of the obligation has used up its budget
+    after_budget = true           # only if an earlier query has used up its budget, or all passes say this
 """
 
 from __future__ import annotations

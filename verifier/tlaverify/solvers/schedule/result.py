@@ -7,6 +7,9 @@ from dataclasses import dataclass
 from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.verdict import Cause, Outcome, Proved, Verdict, verdict_on
 
+HORIZONS = ("untyped-horizon", "typed-horizon", "untyped-wide")
+"""The encodings that state only some instances of the facts with quantifier alternation."""
+
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
@@ -36,7 +39,7 @@ class Attempt:
     @property
     def weakened(self) -> bool:
         """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
-        return self.encoding.partition("/")[0] in ("untyped-horizon", "numeric", "uninterpreted")
+        return self.encoding.partition("/")[0] in (*HORIZONS, "numeric", "uninterpreted")
 
 
 @dataclass(frozen=True, slots=True)

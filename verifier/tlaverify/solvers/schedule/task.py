@@ -136,6 +136,10 @@ class _TooLong(NotApplicable):
     """The queries written so far leave no budget for another encoding."""
 
 
+class _PassFailed(Exception):
+    """A query is not unsatisfiable, so the pass does not need its other queries."""
+
+
 @dataclass(slots=True)
 class _Encoded:
     """The queries of a strategy, or the reason why there are none."""
@@ -154,6 +158,7 @@ class PortfolioRun:
     spent    nominal seconds of solver work.
     written  nominal seconds for the queries' texts.  They are at most half of an obligation's total, and are
              subtracted from the solvers' share.
+    counted  in a trial, the encodings and parts of the queries that ``written`` includes.
     wasted   nominal seconds for texts that became too long.
     sought   the search for a counterexample has run.
     hinting  the use of hints.
@@ -169,6 +174,7 @@ class PortfolioRun:
     asked: dict[_Asked, int] = field(default_factory=dict)
     spent: float = 0.0
     written: float = 0.0
+    counted: set[tuple[str, int]] = field(default_factory=set)
     wasted: float = 0.0
     sought: bool = False
     encode_seconds: float = 0.0
@@ -205,7 +211,7 @@ class PortfolioRun:
         )
 
     def _pass(self, step: Pass) -> Verdict | None:
-        if step.after_budget and not any(self.asked.values()):
+        if step.after_budget and not any(self.asked.values()) and self._has_ordinary_pass():
             return None
         match step.kind:
             case "ptl":
@@ -213,6 +219,9 @@ class PortfolioRun:
             case "finite":
                 return self._search_counterexample()
         return self._smt(step)
+
+    def _has_ordinary_pass(self) -> bool:
+        return any(p.kind == "smt" and not p.after_budget for p in self.tools.plan.portfolio.passes)
 
     def _by_hint(self, step: Pass) -> Proved | None:
         """Try the hint for the obligation, before the first pass that takes hints."""
@@ -389,19 +398,42 @@ class PortfolioRun:
         try:
             if self.written > self.tools.plan.portfolio.total / 2:
                 raise _TooLong("the queries of other encodings are too long to try another")
-            queries = self.tools.encode(self.obligation, step.encoding)
+            queries = self._encode_and_ask(step) if self.tools.plan.trial else self._encode(step)
             none = _Encoded((), f"{_INTERNAL}: no query was made", Cause.DEFECT)
             made = _Encoded(queries) if queries else none
-            self.written += sum(len(query.text) for query in queries) / _CHARS_PER_SECOND
+        except _PassFailed:
+            return _Encoded()  # it is not kept, because another pass may get further
         except Exception as problem:
             cause, note = _encoder_failure(problem)
             made = _Encoded((), note, cause)
             self.wasted += problem.written / _CHARS_PER_SECOND if isinstance(problem, NotApplicable) else 0
-        self.encode_seconds += time.process_time() - started
+        finally:
+            self.encode_seconds += time.process_time() - started
         self.made[step.encoding] = made
         if made.note:
             self._finish(replace(attempt, note=made.note, cause=made.cause))
         return made
+
+    def _encode(self, step: Pass) -> tuple[Query, ...]:
+        queries = self.tools.encode(self.obligation, step.encoding)
+        self.written += sum(len(query.text) for query in queries) / _CHARS_PER_SECOND
+        return queries
+
+    def _encode_and_ask(self, step: Pass) -> tuple[Query, ...]:
+        """Ask each query as soon as it is written.  The answers wait in ``settled``.  Raises _PassFailed."""
+
+        def ask(query: Query) -> None:
+            started = time.process_time()
+            if (query.encoding, query.part) not in self.counted:
+                self.counted.add((query.encoding, query.part))
+                self.written += len(query.text) / _CHARS_PER_SECOND
+            answer = self._ask(step, query)
+            self.encode_seconds -= time.process_time() - started
+            if answer is None or answer[0].answer is not Answer.UNSAT:
+                raise _PassFailed
+            self.progress(Started(Attempt(step.name, step.encoding)), ENCODER_TIMEOUT_S)
+
+        return self.tools.encode_gradually(self.obligation, step.encoding, ask)
 
     def _finish(self, attempt: Attempt) -> None:
         self.attempts.append(attempt)

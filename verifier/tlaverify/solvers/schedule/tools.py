@@ -25,7 +25,7 @@ class Plan:
 
     ``drivers`` belong to the passes of the portfolios.  ``timeout``, ``memory`` and ``recheck`` are as in
     Options.
-    ``hints``, ``hint_files`` and ``learn`` are as in Options.
+    ``hints``, ``hint_files``, ``learn`` and ``trial`` are as in Options.
     ``parts`` is the portfolio for the parts of an unproved obligation; None if they are not wanted.
     """
 
@@ -43,6 +43,7 @@ class Plan:
     hints: bool = False
     hint_files: tuple[str, ...] = ()
     learn: bool = False
+    trial: bool = False
 
 
 def plan_of(options: Options, cache: Cache | None = None) -> Plan:
@@ -68,6 +69,7 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
         hints=options.hints,
         hint_files=options.hint_files,
         learn=options.learn,
+        trial=options.trial,
     )
 
 
@@ -115,6 +117,14 @@ class Tools:
     def encode_hinted(self, obligation: Obligation, strategy: str, hint: Hint) -> tuple[Query, ...]:
         """Like ``encode``, but use only the hypotheses that ``hint`` names."""
         return tuple(cast("tuple[Query, ...]", self.function(self.plan.encoder)(obligation, strategy, hint)))
+
+    def encode_gradually(
+        self, obligation: Obligation, strategy: str, on_query: Callable[[Query], None]
+    ) -> tuple[Query, ...]:
+        """Like ``encode``, but pass each query to ``on_query`` before the next one is written."""
+        return cast(
+            "tuple[Query, ...]", self.function(self.plan.encoder)(obligation, strategy, on_query=on_query)
+        )
 
     def decide(self, obligation: Obligation) -> object:
         """The queries that check a temporal step's certificates, as a tuple; or the reason for a failure."""

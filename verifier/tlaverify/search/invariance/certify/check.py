@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.proofs.draft import Draft, OpenLeaf, StepsProof
+from tlaverify.check.proofs.draft import Draft, OpenLeaf, StepsProof, excerpt
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
@@ -131,7 +131,7 @@ class ProofChecker:
         options = self.prover.options
         if self.effort == 1:
             return options
-        options = replace(options, refuter="")
+        options = replace(options, refuter="", trial=True)
         if not self.first_pass or "z3" not in options.solvers or options.encodings is not None:
             if self.encodings and "z3" in options.solvers and options.encodings is None:
                 options = replace(options, encodings=self.encodings, solvers=("z3",))
@@ -146,11 +146,11 @@ class ProofChecker:
     ) -> Checked:
         """Check the proof exactly as planned, or a module that has further theorems after it.
 
-        only  the steps to check, in this order; the others are NOT_TRIED.
+        only  the steps to check, in this order; the others are left out or NOT_TRIED.
 
         Raises NotSearched if its text is invalid. A first pass raises KeyboardInterrupt after Ctrl-C.
         """
-        proof = self._elaborate(plan, extended)
+        proof = self._elaborate(plan, extended, only)
         obligations = proof.obligations
         cites_sizes = plan.restated or any(step.facts is not None for step in plan.steps.values())
         # The pass for cardinalities also instantiates the equations of helpers.
@@ -188,9 +188,13 @@ class ProofChecker:
         every = tuple(results.get(i) or result_for(o, rest) for i, o in enumerate(obligations))
         return replace(proof, results=every, interrupted=any(r.verdict == _INTERRUPTED for r in every))
 
-    def _elaborate(self, plan: ProofPlan, extended: ProofModule | None) -> Checked:
+    def _elaborate(
+        self, plan: ProofPlan, extended: ProofModule | None, only: Sequence[StepKey] | None
+    ) -> Checked:
         module, keys = build_proof(plan, self.path.stem)
         module = extended or module
+        if only is not None:  # reading the other steps would take longer than proving these
+            module = _excerpt(module, {step for step, key in keys.items() if key in only})
         text = module.text()
         charge(Operation.PROOF_CHARACTER, len(text))
         snapshot = self.workspace.change(self.path, text, self.roots)
@@ -214,6 +218,16 @@ class ProofChecker:
             return not all(r.proved for r in results)
         split = any(step.split for step in proof.plan.steps.values())
         return self.brief and proof.is_hopeless(r for r in results if not (split and is_cut_short(r)))
+
+
+def _excerpt(module: ProofModule, steps: set[str]) -> ProofModule:
+    units = (
+        unit
+        if unit.proof is None
+        else replace(unit, proof=excerpt(unit.proof, steps, f"{module.name}!{unit.name}"))
+        for unit in module.units
+    )
+    return replace(module, units=tuple(units))
 
 
 def _statements(draft: Draft | None, at: str, level: int = 1) -> Iterator[tuple[str, str]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import count, islice
 from typing import Final
 
@@ -361,6 +361,8 @@ class ProofBuilder:
 
     def _about_quorums(self, terms: Iterable[Term], names: list[str]) -> tuple[list[str], list[str]]:
         """Return the theorems about the terms' families, and ``names`` without their definitions."""
+        if not self.plan.families:
+            return [], names
         mentioned = {t for whole in reached(terms, self._system.definitions) for t in subterms(whole)}
         operators = {t.op for t in mentioned if isinstance(t, Apply)}
         families = [
@@ -396,7 +398,7 @@ class ProofBuilder:
 
     def definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
-        used = dict.fromkeys(s for term in terms for s in symbols_in(term, self._system.definitions))
+        used = dict.fromkeys(s for term in terms for s in _symbols_under(term, self._system))
         own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
         return self.called(s for s in own if s not in self._outside)
 
@@ -413,6 +415,11 @@ class ProofBuilder:
         """The formula in one line, in parentheses unless it applies a definition."""
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return self._line(formula) if named else f"({self._line(formula)})"
+
+
+@lru_cache(512)  # each trial proof asks for the same actions and conjuncts
+def _symbols_under(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
+    return tuple(symbols_in(term, system.definitions))
 
 
 def _named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:

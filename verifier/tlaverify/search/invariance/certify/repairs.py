@@ -22,11 +22,14 @@ from tlaverify.search.invariance.certify.finite_sets import (
 from tlaverify.search.invariance.certify.helpers import Helpers
 from tlaverify.search.invariance.certify.of_elements import of_elements
 from tlaverify.search.invariance.certify.plan import Invariant, ProofPlan, StepKey
+from tlaverify.solvers.schedule.result import HORIZONS
 
 _RETRY_EFFORT: Final = 0.5
 """The share of the budget for retrying the steps of single actions that ran out of resources."""
 _QUORUM_EFFORT: Final = 0.2
 """The share of the budget with which a step tries the theorems about quorums one by one."""
+_HORIZON_EFFORT: Final = 0.95
+"""The passes with a bounded horizon have small budgets, so a trial gives them nearly all."""
 
 _MAX_SINGLE_RETRIES: Final = 2
 """After this many steps have needed the optional assumptions, all remaining steps cite them."""
@@ -74,7 +77,10 @@ def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
     """Check the proof, and apply the step repairs in order until it is proved."""
     if plan.families:
         trial = replace(checker, effort=min(checker.effort, _QUORUM_EFFORT))
-        quick = _one_quorum_fact(trial.check(plan), trial)
+        quick = trial.check(plan)
+        if quick.unproved and not quick.interrupted:  # one such query costs less than all variants
+            quick = replace(checker, effort=_HORIZON_EFFORT * checker.effort, encodings=HORIZONS).check(plan)
+        quick = _one_quorum_fact(quick, trial)
         return quick if quick.interrupted else _one_quorum_fact(checker.check(quick.plan), checker)
     plan = with_first_facts(plan)
     if plan.states:
