@@ -24,9 +24,11 @@ from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.outline import step_names
+from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.schedule.options import Options
 
 CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
@@ -61,7 +63,21 @@ def context_of_theorem(
     declared = tuple(dict.fromkeys(s for o in usable for s in o.declared))
     rests = tuple(dict.fromkeys(r for o in usable for r in o.rests_on))
     whole = replace(usable[0], declared=declared, visible=visible, rests_on=rests)
-    return _absurd(whole, tuple(facts), name)
+    # Earlier theorems ``Spec => P`` take most of the time.  They can only matter if something implies Spec.
+    others = [h for h in facts if h.name in assumed or h.statement in own or not _is_about_specification(h)]
+    is_temporal = any(_is_temporal(h.statement, whole) for h in others)
+    return _absurd(whole, tuple(facts if is_temporal else others), name)
+
+
+def _is_about_specification(fact: Hypothesis) -> bool:
+    premise = fact.statement.args[0] if is_builtin(fact.statement, "=>") else None
+    return (
+        isinstance(premise, Apply) and premise.op.kind is Kind.DEFINED and premise.op.level is Level.TEMPORAL
+    )
+
+
+def _is_temporal(statement: Term | Sequent, context: Obligation) -> bool:
+    return any(level_of(term, context.definitions) is Level.TEMPORAL for term in terms_of((statement,)))
 
 
 def assumptions_of(context: Obligation) -> Obligation | None:
