@@ -13,6 +13,7 @@
 ``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
+``channel``     the messages between them.
 ``resources``   the number of jobs, and the limit on memory.
 ``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.

@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.modelcheck.trees import Forest
-from tlaverify.models.states.cells import Memo, Projection, StateLayout
+from tlaverify.models.states.cells import CellSet, Memo, Projection, StateLayout
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.tracking import Tracker
+
+Steps: TypeAlias = tuple[tuple[int, int], ...]
+"""For each step, the index of its action and the bits of the key that it changes."""
+CaseName: TypeAlias = tuple[int, int, int]
+"""The index of an action, and the start and length of a run of its ground actions; 0 for the whole action."""
+CaseResult: TypeAlias = tuple[CaseName, int, list[CellSet], Steps]
+"""A case, a key, the cells that were read, and the steps."""
 
 _RECENT_STATES: Final = 64
 
@@ -25,6 +32,8 @@ class KeySpace:
         self.forest: Final = Forest(self.layout)
         self.key: Final = self.layout.key
         self.state: Final = Memo(self.layout.state, _RECENT_STATES).__getitem__
+        self.costly: list[CaseResult] | None = None
+        """While workers run, the new results that are cheaper to send to them than to compute again."""
 
     def projection(self, variables: Collection[Symbol]) -> Projection:
         """The cells of these variables."""

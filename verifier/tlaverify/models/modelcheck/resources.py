@@ -35,7 +35,7 @@ class Resources:
     memory: int = 2048
     cells_from: float = CELLS_FROM
     waves_from: float = 2_000
-    workers_from: float = 10_000
+    workers_from: float = 5_000
 
 
 ONE_PROCESS: Final = Resources()

@@ -12,13 +12,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import reduce
 from operator import or_
+from time import perf_counter
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
-from tlaverify.models.modelcheck.keys import KeySpace
+from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import CellSet, Memo, Projection
 from tlaverify.models.states.explore import State
@@ -27,8 +28,6 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.unfold import components
 
-Steps: TypeAlias = tuple[tuple[int, int], ...]
-"""For each step, the index of its action and the bits of the key that it changes."""
 OnFailure: TypeAlias = Callable[[int, NotExplored], None]
 
 _STATES_PER_REVIEW: Final = 1_000
@@ -40,6 +39,8 @@ _MAX_MISS_RATE: Final = 0.5
 _USELESS_MISS_RATE: Final = 0.99
 _STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
+_COSTLY_SECONDS: Final = 20e-6
+"""A result that took longer is sent to the other processes.  This affects only their caches."""
 
 
 @dataclass(slots=True, eq=False)
@@ -71,12 +72,14 @@ class _Action:
 class _Case:
     """Neighbouring ground actions with their tracked code, or a whole action without.
 
+    name  means the same in all processes, although each chooses its own cases.
     read  all cells that it has read so far.
     """
 
     action: _Action
     tree: Tree
     codes: Sequence[GroundCode]
+    name: CaseName
     read: CellSet = 0
 
 
@@ -88,6 +91,7 @@ class _Guards:
     """
 
     def __init__(self, cases: list[_Case]) -> None:
+        self.named: Final = {case.name: case for case in cases}
         self._groups: dict[Projection, list[tuple[int, _Case]]] = {}
         for index, case in enumerate(cases):
             root = case.tree.roots.get(0)
@@ -140,7 +144,7 @@ class CachedTransitions:
             by_level=by_level,
             trackable=instance.is_trackable(formula),
         )
-        action.cases = [_Case(action, self._space.forest.tree(), ())]
+        action.cases = [_Case(action, self._space.forest.tree(), (), (number, 0, 0))]
         return action
 
     def steps(self, key: int, failed: OnFailure | None = None) -> list[tuple[int, int]]:
@@ -188,8 +192,18 @@ class CachedTransitions:
                 continue
         raise AssertionError("no action has this step")
 
+    def adopt(self, results: Iterable[CaseResult]) -> None:
+        """Keep what another process has computed, if this one has the same cases."""
+        for name, key, reads, steps in results:
+            if (case := self._guards.named.get(name)) is not None:
+                self._store(case, key, reads, steps)
+
+    def _store(self, case: _Case, key: int, reads: Sequence[CellSet], steps: Steps) -> None:
+        case.read = reduce(or_, reads, case.read)
+        self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4)
+
     def _miss(self, case: _Case, key: int) -> Iterable[tuple[int, int]]:
-        space, action = self._space, case.action
+        space, action, started = self._space, case.action, perf_counter()
         action.misses += 1
         if not case.codes:
             if not action.stores:
@@ -202,12 +216,13 @@ class CachedTransitions:
                     space.instance.count_calls(code.function)
                     rows += code.function(state, *code.arguments)
                 changes, reads = state.changes(rows, action.active), state.reads
-                case.read = reduce(or_, reads, case.read)
             except (*FAILURES, NotExplored):
                 self._replace_cases(action, [()])
                 raise _TrackingFailed from None
-        steps = self._shared[tuple([(action.number, change) for change in changes])] if changes else ()
-        space.forest.store(case.tree, 0, key, reads, steps, size=1 + len(steps) // 4)
+        steps = tuple([(action.number, change) for change in changes]) if changes else ()
+        if space.costly is not None and perf_counter() - started > _COSTLY_SECONDS:
+            space.costly.append((case.name, key, reads, steps))
+        self._store(case, key, reads, steps)
         return steps
 
     def _changes(self, action: _Action, key: int) -> tuple[int, ...]:
@@ -268,7 +283,11 @@ class CachedTransitions:
         forest = self._space.forest
         for case in action.cases:
             forest.clear(case.tree)
-        action.cases = [_Case(action, forest.tree(), codes) for codes in runs]
+        cases, start = [], 0
+        for codes in runs:
+            cases.append(_Case(action, forest.tree(), codes, (action.number, start, len(codes))))
+            start += len(codes)
+        action.cases = cases
         action.states = action.misses = 0
         self._guards, self._regroup = self._new_guards(), True
 

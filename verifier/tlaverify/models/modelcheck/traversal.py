@@ -5,7 +5,9 @@ As in TLC, a state that a constraint rejects is still checked, but is not explor
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable, Iterator
+from itertools import islice
 from random import Random
 from typing import Final
 
@@ -18,7 +20,8 @@ from tlaverify.models.modelcheck.reduction import fingerprints
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import DEADLOCK
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.waves import Expectations, Waves
+from tlaverify.models.modelcheck.value_log import NotShared
+from tlaverify.models.modelcheck.waves import MAX_WAVE, Expectations, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 
@@ -29,9 +32,8 @@ STATES_PER_BATCH: Final = 2_000
 _ELEMENTS_PER_BATCH: Final = 100_000
 """A batch ends early if its new values have this many elements, so that the memory is measured in time."""
 _MIN_WAVE: Final = 64
-_MAX_WAVE: Final = 4_096
-_WAVE_SHARE: Final = 8
-"""A wave has at most this fraction of the known states, which bounds the work that a violation wastes."""
+_WAVE_SHARE: Final = 4
+"""Two waves have at most this fraction of the known states, which bounds the work that a violation wastes."""
 
 
 class Traversal:
@@ -53,6 +55,9 @@ class Traversal:
         self.by_level = self.steps_by_level = False
         """Whether the tests of states, or of steps, read the level."""
         self._more_initial: Iterator[int] | None = None
+        self._upcoming: deque[int] = deque()
+        """The initial states that were taken from ``_more_initial`` for waves, and are not visited yet."""
+        self._may_read_ahead = True
         self._rest: Iterator[bool] | None = None
         """The unfinished expansion of the first state of the queue."""
         self._started = False
@@ -64,7 +69,7 @@ class Traversal:
         self.action_constraints: list[tuple[str, StepTest]] = []
         self._waves: Waves | None = None
         self._one_by_one = 0
-        """The number of states to expand before the next wave."""
+        """The number of states to visit before the next wave."""
         self._branching = 1.0
         """The number of new states for each one that was expanded lately."""
         self.is_wide = False
@@ -110,21 +115,46 @@ class Traversal:
         known, queue, waves_from = self._graph.parents, self._graph.queue, self._resources.waves_from
         count, queued = len(known), len(queue)
         goal = min(limit, count + STATES_PER_BATCH, count + max(count, waves_from, 1))
-        if not self._started:
-            self._start(goal)
-            return
-        size = min(queued, _MAX_WAVE, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
+        room = min(2 * MAX_WAVE, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
         closely = self._one_by_one > 0 or self._checks.failures or self.by_level or self.steps_by_level
-        if closely or self._rest or count < waves_from or size < max(1, min(_MIN_WAVE, waves_from)):
+        if closely or self._rest or count < waves_from:
+            room = 0
+        started = self._started
+        room = min(room, queued if started else self._read_ahead(room))
+        if room >= max(1, min(_MIN_WAVE, waves_from)):
+            self._wave(room, limit, parallel)
+        elif started:
             self.end_waves()
             self._expand(goal)
-        elif not self._wave(size, limit, parallel):
+        else:
             self.end_waves()
-            self._one_by_one = size
-        new = len(known) - count
-        self._branching = max(1.0, new / max(1, queued + new - len(queue)))
+            self._start(goal)
+        if started:
+            new = len(known) - count
+            self._branching = max(1.0, new / max(1, queued + new - len(queue)))
 
-    def _wave(self, size: int, limit: int, parallel: bool) -> bool:
+    def _read_ahead(self, count: int) -> int:
+        """Try to have so many upcoming initial states.  Returns the number that waves may take."""
+        more, layout = self._more_initial, self._space.layout
+        if more is None or not self._may_read_ahead or self._graph.fingerprint or self._checks.initial_tests:
+            return 0
+        self._more_initial, room, before = None, layout.stored + _ELEMENTS_PER_BATCH, len(self._upcoming)
+        try:
+            for key in islice(more, max(0, count - before)):
+                self._upcoming.append(key)
+                if layout.stored >= room:
+                    break
+        except (NotExplored, NotShared, OutOfSteps, RecursionError) as error:
+            # A violation may come before the error, so ``_start`` begins again, state by state.
+            self._may_read_ahead = False
+            if isinstance(error, OutOfSteps):
+                self.allow(ITERATIONS_PER_STATE * len(self._graph.parents))
+            return 0
+        self._more_initial = more
+        charge(Operation.TRANSITION, (len(self._upcoming) - before) * len(layout.cells))
+        return len(self._upcoming)
+
+    def _wave(self, room: int, limit: int, parallel: bool) -> None:
         if self._waves is None:
             expected = Expectations(
                 invariants=[test.holds_in_all for test in self._checks.state_tests],
@@ -136,12 +166,15 @@ class Traversal:
             )
             self._waves = Waves(self._space, self._graph, self._workers, expected)
         self.is_wide |= len(self._graph.parents) >= self._resources.workers_from
+        waves = self._waves
         try:
-            return self._waves.advance(size, limit, self.jobs(parallel))
+            if not waves.advance(room, limit, self.jobs(parallel), self._upcoming):
+                self.end_waves()
+                self._one_by_one = waves.size
         except OutOfSteps:  # a violation may come before the state that takes so long
             self.end_waves()
             self.allow(0)
-            self._one_by_one = size
+            self._one_by_one = waves.size
             while self._checks.wanted and self._one_by_one > 0 and len(self._graph.parents) < limit:
                 self.advance(limit, parallel)
             raise
@@ -153,11 +186,14 @@ class Traversal:
 
     def _start(self, limit: float) -> None:
         more, self._more_initial = self._more_initial, None  # after an exception, it begins again
-        more = more or map(self._space.key, self._model.instance.all_initial())
+        if more is None:
+            self._upcoming.clear()
+            more = map(self._space.key, self._model.instance.all_initial())
         layout = self._space.layout
         room = layout.stored + _ELEMENTS_PER_BATCH
         try:
-            for key in more:
+            while (key := self._upcoming.popleft() if self._upcoming else next(more, None)) is not None:
+                self._one_by_one -= 1
                 charge(Operation.TRANSITION, len(layout.cells) + len(self._checks.state_tests))
                 self._checks.test(self._checks.initial_tests, None, key, key)
                 if self._visit(None, key, True):

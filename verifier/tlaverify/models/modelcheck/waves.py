@@ -3,32 +3,35 @@
 A *wave* leaves the graph exactly as the search state by state would: with the same states, order, parents and
 counts.  It changes nothing if it meets a violation, an error or the limit.  The checker then goes through the
 same states one by one, so only it reports findings, and they do not depend on how a wave was divided.
+
+The next wave is submitted before one is merged, so that the workers need not wait for the main process.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Sequence
+from collections import Counter, deque
+from collections.abc import Callable, Reversible, Sequence
 from dataclasses import dataclass
 from itertools import chain, islice
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import WaveWorkers
+from tlaverify.models.modelcheck.workers import WaveWorkers, WorkBatch
 from tlaverify.models.states.problems import NotExplored
 
 _Origins: TypeAlias = dict[int, int]
 """For each state, the first step to it: its source's index times the number of actions, plus its action."""
-_Expansion: TypeAlias = tuple[list[tuple[int, int]], list[int], list[tuple[int, ...]], list[int]]
-"""The new successors with their origins, the counts, the edges, and the ends of rejected steps."""
+_Expansion: TypeAlias = tuple[list[int], list[int], list[int], list[tuple[int, ...]], list[int]]
+"""The new successors, their origins, the counts, the edges, and the ends of rejected steps."""
 _Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
 
+MAX_WAVE: Final = 4_096
 _CHUNKS: Final = 32
-_MIN_CHUNK: Final = 64
+_MIN_CHUNK: Final = 256
 _MAX_SUCCESSORS: Final = 200_000
 """A chunk with more new states is left to the checker, which watches its limits after each state."""
 
@@ -66,30 +69,60 @@ class Waves:
         self._reported: _Origins = {}
         """The successors that this process has found in the chunks of a wave up to ``_position``."""
         self._position = (0, 0)
+        self._next: tuple[list[int], WorkBatch[Any, Any]] | None = None
+        self.size = 0
+        """The number of states in the latest wave."""
 
-    def advance(self, size: int, limit: int, jobs: int) -> bool:
-        """Expand ``size`` states if fewer than ``limit`` are known afterwards.  Returns whether it did.
+    def advance(self, room: int, limit: int, jobs: int, initial: deque[int]) -> bool:
+        """Take a wave if fewer than ``limit`` states are known afterwards.  Returns whether it did.
 
-        Raises OutOfSteps and MemoryLimit.
+        room     the number of states for this wave and the next together.
+        initial  initial states that are not visited yet.  If there are any, the wave adds the first of them
+                 to the graph.  Otherwise it expands the first states of the queue.
+
+        Raises OutOfSteps and MemoryLimit.  The object is of no further use after a failure.
         """
         self._workers.start(jobs, (self._expand, self._fingerprints, self._test))
+        waiting, most = initial or self._graph.queue, min(MAX_WAVE, (room + 1) // 2)
+        submit = self._submit_tests if initial else self._submit_expansion
+        keys, batch = self._next or submit([*islice(waiting, most)])
+        self.size = len(keys)
+        ahead = [*islice(waiting, self.size, min(room, self.size + most))]
+        self._next = submit(ahead) if ahead else None
         try:
-            self._advance(list(islice(self._graph.queue, size)), limit)
+            if initial:
+                self._add_roots(keys, self._workers.results(batch))
+            else:
+                self._merge(keys, self._workers.results(batch), limit)
         except (_Remarkable, NotExplored, NotShared, RecursionError):
             return False
+        for _ in keys:
+            waiting.popleft()
         return True
 
-    def _advance(self, sources: list[int], limit: int) -> None:
-        graph, seen, run = self._graph, self._graph.parents, self._workers.map
-        chunks = _chunks(sources)
+    def _submit_tests(self, keys: list[int]) -> tuple[list[int], WorkBatch[Any, Any]]:
+        return keys, self._workers.submit(self._test, _chunks(keys))
+
+    def _submit_expansion(self, keys: list[int]) -> tuple[list[int], WorkBatch[Any, Any]]:
         self._wave += 1
-        expansions = run(
-            self._expand, [(self._wave, i * len(chunks[0]), chunk) for i, chunk in enumerate(chunks)]
-        )
+        chunks = _chunks(keys)
+        numbered = [(self._wave, i * len(chunks[0]), chunk) for i, chunk in enumerate(chunks)]
+        return keys, self._workers.submit(self._expand, numbered)
+
+    def _add_roots(self, keys: list[int], rejected: list[list[int]]) -> None:
+        graph, outside = self._graph, set(chain.from_iterable(rejected))
+        if new := {key: None for key in keys if key not in graph.parents and key not in outside}:
+            graph.roots += new
+            graph.queue.extend(new)
+            graph.parents.update(new)
+            graph.newest = graph.queue[-1]
+
+    def _merge(self, sources: list[int], expansions: list[_Expansion], limit: int) -> None:
+        graph, seen = self._graph, self._graph.parents
         origins: _Origins = {}
         known = seen if graph.fingerprint is None else ()
-        for found, *_ in expansions:
-            for key, origin in found:
+        for found, first_steps, *_ in expansions:
+            for key, origin in zip(found, first_steps, strict=True):
                 if key not in known:
                     origins.setdefault(key, origin)
         if graph.fingerprint is None:
@@ -99,11 +132,11 @@ class Waves:
         else:
             rejected, new = set(), self._representatives(list(origins))
             fingerprints, keys = list(new), list(new.values())
-        run(self._test, _chunks([key for *_, outside in expansions for key in outside]))
+        self._workers.map(self._test, _chunks([key for *_, outside in expansions for key in outside]))
         if len(seen) + len(keys) >= limit:
             raise _Remarkable
         if self._expected.keep_edges:
-            edges = [own for _, _, all_edges, _ in expansions for own in all_edges]
+            edges = [own for *_, all_edges, _ in expansions for own in all_edges]
             if rejected:
                 edges = [tuple([after for after in own if after not in rejected]) for own in edges]
             graph.edges.update(zip(sources, edges, strict=True))
@@ -115,10 +148,8 @@ class Waves:
         seen.update(zip(fingerprints, parents, strict=True))
         graph.newest = graph.queue[-1]
         graph.found.update([origin % actions for origin in steps])
-        totals = map(sum, zip(*(taken for _, taken, *_ in expansions), strict=True))
+        totals = map(sum, zip(*(taken for _, _, taken, *_ in expansions), strict=True))
         graph.taken.update(Counter(dict(enumerate(totals))))
-        for _ in sources:
-            graph.queue.popleft()
 
     def _representatives(self, keys: list[int]) -> dict[int, int]:
         """For each new fingerprint, the first of its states that the constraints accept."""
@@ -155,7 +186,7 @@ class Waves:
                 raise _Remarkable
             for action, change in steps:
                 taken[action] += 1
-                if not tested:
+                if change and not tested:
                     note(key ^ change, origin + action)
             if tested:
                 steps = [step for step in steps if self._allows(key, key ^ step[1], outside)]
@@ -165,7 +196,8 @@ class Waves:
                 edges.append(tuple({key ^ change: None for _, change in steps if change}))
             origin += actions
         charge(Operation.TRANSITION, sum(taken) * (1 + len(expected.step_tests)) + 4 * len(keys))
-        return [*islice(reversed(origins.items()), len(origins) - before)][::-1], taken, edges, outside
+        new = len(origins) - before
+        return _last(origins, new), _last(origins.values(), new), taken, edges, outside
 
     def _allows(self, key: int, after: int, outside: list[int]) -> bool:
         for holds in self._expected.step_tests:
@@ -198,6 +230,10 @@ class Waves:
         """The checker records which constraints have an effect."""
         if constraint not in self._graph.rejected:
             raise _Remarkable
+
+
+def _last(numbers: Reversible[int], count: int) -> list[int]:
+    return [*islice(reversed(numbers), count)][::-1]
 
 
 def _chunks(keys: list[int]) -> list[list[int]]:

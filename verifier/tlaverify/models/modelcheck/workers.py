@@ -8,32 +8,50 @@ are those of one process.
 from __future__ import annotations
 
 import gc
-import marshal
 import mmap
 import os
 import signal
+import socket
 import sys
 import warnings
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, field
+from itertools import groupby
 from math import inf
-from typing import TYPE_CHECKING, Any, Final, NoReturn, TypeVar
+from typing import Any, Final, Generic, NoReturn, TypeVar
 
 from tlaverify.kernel.meter import METER
+from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.resources import MemoryWatch
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.value_log import ValueLog
-
-if TYPE_CHECKING:
-    from multiprocessing.connection import Connection
+from tlaverify.models.modelcheck.value_log import NotShared, ValueLog
 
 A = TypeVar("A")
 R = TypeVar("R")
 
-_MAX_CHUNKS: Final = 1 << 16
+_MAX_CHUNKS: Final = 1 << 12
+_MAX_BATCHES: Final = 4
 _POLL_SECONDS: Final = 0.2
 _ITERATIONS: Final = 100_000_000
 """After this many iterations in one chunk a worker gives up, and the caller's own limit decides."""
+
+
+@dataclass(slots=True)
+class WorkBatch(Generic[A, R]):
+    """Chunks that were submitted together.
+
+    number  is higher than that of all earlier batches.
+    offset  where its claims begin in the shared memory.
+    latest  the index of the chunk that this process has claimed last.
+    """
+
+    function: Callable[[A], R]
+    chunks: Sequence[A]
+    number: int
+    offset: int = 0
+    latest: int = -1
+    done: dict[int, R] = field(default_factory=dict)
 
 
 class WaveWorkers:
@@ -45,10 +63,13 @@ class WaveWorkers:
     def __init__(self, space: StateSpace, memory: MemoryWatch, waiting: Callable[[], None]) -> None:
         self._space, self.memory, self._waiting = space, memory, waiting
         self._functions: Sequence[Callable[[Any], Any]] = ()
-        self._connections: dict[int, Connection] = {}
+        self._channels: dict[int, MessageChannel] = {}
         self._log: ValueLog | None = None
-        self._claimed: mmap.mmap | bytearray = bytearray()
-        self._jobs = 1
+        self._claims = memoryview(b"")
+        """For each chunk, the number of the last batch in which a process has taken it."""
+        self._shared: dict[int, WorkBatch[Any, Any]] = {}
+        """The batches that the processes work on together, by their numbers."""
+        self._submitted = 0
         self._usable = sys.platform == "linux"  # elsewhere, forking is unsafe or impossible
         self._is_worker = False
 
@@ -60,18 +81,20 @@ class WaveWorkers:
         if jobs < 2 or not self._usable or functions == self._functions:
             return
         self.stop()
-        self._functions, self._jobs = functions, jobs
+        self._functions = functions
         with suppress(OSError):  # fewer processes do the same work
-            self._claimed = mmap.mmap(-1, _MAX_CHUNKS)
+            self._claims = memoryview(mmap.mmap(-1, 8 * _MAX_BATCHES * _MAX_CHUNKS)).cast("Q")
             self._log = ValueLog(self._space.layout)
-            for rank in range(1, jobs):
-                self._fork(rank)
+            self._space.costly = []
+            for _ in range(1, jobs):
+                self._fork()
 
     def stop(self) -> None:
         log, self._log, self._functions = self._log, None, ()
         if log is not None:
             log.close()
-        for pid in list(self._connections):
+        self._space.costly = None
+        for pid in list(self._channels):
             self._remove(pid)
 
     def pulse(self) -> None:
@@ -82,66 +105,107 @@ class WaveWorkers:
 
     def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
         """The function's result for each chunk."""
-        done: dict[int, R] = {}
-        if self._connections and 1 < len(chunks) <= _MAX_CHUNKS:
-            try:
-                done = self._share(function, chunks)
-            except BaseException:
-                self.stop()  # a late reply must not be taken for that to the next request
-                raise
-        for index, chunk in enumerate(chunks):
-            if index not in done:
-                done[index] = function(chunk)
-                self.pulse()
-        return [done[index] for index in range(len(chunks))]
+        return self.results(self.submit(function, chunks))
 
-    def _share(self, function: Callable[[A], R], chunks: Sequence[A]) -> dict[int, R]:
-        assert self._log is not None
-        self._claimed[: len(chunks)] = bytes(len(chunks))
-        request = marshal.dumps((self._functions.index(function), chunks))  # type: ignore[arg-type]
-        for pid, connection in list(self._connections.items()):
-            try:
-                connection.send_bytes(request)
-            except OSError:
-                self._remove(pid)
-        done = {}
-        for index in self._claim(0, len(chunks)):
-            done[index] = function(chunks[index])
+    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]:
+        """Let the workers begin with these chunks when they have finished the earlier ones."""
+        self._submitted += 1
+        batch = WorkBatch(function, chunks, self._submitted)
+        free = {*range(0, len(self._claims), _MAX_CHUNKS)} - {other.offset for other in self._shared.values()}
+        if self._channels and free and 1 < len(chunks) <= _MAX_CHUNKS:
+            batch.offset, self._shared[batch.number] = min(free), batch
+            self._tell([(self._functions.index(function), chunks, batch.number, batch.offset)], [])
+        return batch
+
+    def results(self, batch: WorkBatch[A, R]) -> list[R]:
+        """Finish a batch.  After an exception, the caller must call ``stop``."""
+        while self._is_pending(batch):
+            if (index := self._claim(batch)) is not None:
+                batch.done[index] = batch.function(batch.chunks[index])
+            elif not self._work_ahead(batch):
+                MessageChannel.wait(self._channels.values(), _POLL_SECONDS)
             self.pulse()
-        for pid, connection in list(self._connections.items()):
-            try:
-                while not connection.poll(_POLL_SECONDS):
-                    self._waiting()
-                results, notes = marshal.loads(connection.recv_bytes())
-            except (OSError, EOFError):
-                self._remove(pid)
-                continue
-            self._space.instance.note_all(*notes)
-            done.update(results)
-        self._log.catch_up()
-        return done
+        self._shared.pop(batch.number, None)
+        for index, chunk in enumerate(batch.chunks):
+            if index not in batch.done:
+                batch.done[index] = batch.function(chunk)
+                self.pulse()
+        return [batch.done[index] for index in range(len(batch.chunks))]
 
-    def _claim(self, rank: int, count: int) -> Iterator[int]:
-        """Take a run of chunks, whose states are alike, and then help the others from the ends of theirs.
+    def _is_pending(self, batch: WorkBatch[A, R]) -> bool:
+        """Exchange messages with the workers.  Returns whether they may still add to the batch."""
+        if costly := self._take_costly():
+            self._tell([], costly)
+        for pid in list(self._channels):
+            for number, index, result, costly, notes in self._receive(pid):
+                self._space.instance.note_all(*notes)
+                if number in self._shared:
+                    self._shared[number].done[index] = result
+                if costly:
+                    self._space.transitions.adopt(costly)
+                    self._tell([], costly, sender=pid)
+        return batch.number in self._shared and len(batch.done) < len(batch.chunks)
+
+    def _work_ahead(self, awaited: WorkBatch[A, R]) -> bool:
+        """Compute a chunk of another batch.  Returns whether there was one."""
+        for batch in self._shared.values():
+            if batch is not awaited and (index := self._claim(batch)) is not None:
+                try:
+                    batch.done[index] = batch.function(batch.chunks[index])
+                except NotShared:
+                    raise
+                except Exception:  # it is raised again when these results are due
+                    del self._shared[batch.number]
+                return True
+        return False
+
+    def _claim(self, batch: WorkBatch[A, R]) -> int | None:
+        """Take the next chunk, whose states are like those of the last, or else halve the longest free run.
 
         Two processes may claim a chunk at the same moment.  That only repeats some work.
         """
-        first, end = rank * count // self._jobs, (rank + 1) * count // self._jobs
-        for index in (*range(first, end), *reversed(range(first)), *reversed(range(end, count))):
-            if not self._claimed[index]:
-                self._claimed[index] = 1
-                yield index
+        claims = self._claims[batch.offset : batch.offset + len(batch.chunks)]
+        index = batch.latest + 1
+        if index == len(claims) or claims[index] >= batch.number:
+            runs = groupby(range(len(claims)), lambda i: claims[i] < batch.number)
+            longest = max(([*run] for is_free, run in runs if is_free), key=len, default=None)
+            if longest is None:
+                return None
+            index = longest[len(longest) // 2]
+        claims[index], batch.latest = batch.number, index
+        return index
+
+    def _take_costly(self) -> list[Any]:
+        if not self._space.costly:
+            return []
+        costly, self._space.costly = self._space.costly, []
+        return costly
+
+    def _tell(self, batches: list[Any], costly: list[Any], sender: int = 0) -> None:
+        for pid, channel in self._channels.items():
+            if pid != sender:
+                with suppress(OSError):  # ``_receive`` notices a death
+                    channel.send((batches, costly))
+
+    def _receive(self, pid: int) -> list[Any]:
+        assert self._log is not None
+        try:
+            messages = self._channels[pid].receive()
+        except OSError:
+            self._remove(pid)
+            return []
+        self._log.catch_up()
+        return messages
 
     def _remove(self, pid: int) -> None:
-        self._connections.pop(pid).close()
+        self._shared.clear()  # nobody knows which chunks the worker has claimed
+        self._channels.pop(pid).close()
         with suppress(OSError):
             os.kill(pid, signal.SIGKILL)
             os.waitpid(pid, 0)
 
-    def _fork(self, rank: int) -> None:
-        from multiprocessing.connection import Pipe
-
-        ours, theirs = Pipe()
+    def _fork(self) -> None:
+        ours, theirs = map(MessageChannel, socket.socketpair())
         # A worker keeps all signals blocked, so that it never runs a handler of the caller.
         mask = signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
         try:
@@ -149,34 +213,46 @@ class WaveWorkers:
             with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
                 parent, pid = os.getpid(), os.fork()
             if not pid:
-                self._serve(theirs, rank, parent)
-            self._connections[pid] = ours
+                self._serve(theirs, parent)
+            self._channels[pid] = ours
         finally:
             theirs.close()
             signal.pthread_sigmask(signal.SIG_SETMASK, mask)
 
-    def _serve(self, connection: Connection, rank: int, parent: int) -> NoReturn:
+    def _serve(self, channel: MessageChannel, parent: int) -> NoReturn:
         def end_if_orphaned(*_: object) -> None:
             if os.getppid() != parent:
                 os._exit(1)
 
         try:
-            assert self._log is not None
             gc.freeze()  # a collection would copy the pages that are shared with the parent
             signal.signal(signal.SIGALRM, end_if_orphaned)
             signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGALRM})
             signal.setitimer(signal.ITIMER_REAL, _POLL_SECONDS, _POLL_SECONDS)
-            METER.alarm, self._is_worker, instance = inf, True, self._space.instance
+            METER.alarm, self._is_worker = inf, True
             self.memory.yield_first()
             while True:
-                number, chunks = marshal.loads(connection.recv_bytes())
-                self._log.catch_up()
-                results = {}
-                for index in self._claim(rank, len(chunks)):
-                    instance.allow(_ITERATIONS)
-                    results[index] = self._functions[number](chunks[index])
-                    self.pulse()
-                notes = instance.departures, instance.relied, instance.reach.cut
-                connection.send_bytes(marshal.dumps((results, notes)))
+                self._take_turn(channel)
         finally:
             os._exit(1)
+
+    def _take_turn(self, channel: MessageChannel) -> None:
+        """In a worker: read the messages, and compute one chunk of the oldest batch."""
+        assert self._log is not None
+        for batches, costly in channel.receive():
+            self._log.catch_up()
+            if costly:
+                self._space.transitions.adopt(costly)
+            for function, chunks, number, offset in batches:
+                self._shared[number] = WorkBatch(self._functions[function], chunks, number, offset)
+        instance, batch = self._space.instance, next(iter(self._shared.values()), None)
+        if batch is None:
+            MessageChannel.wait([channel], _POLL_SECONDS)
+        elif (index := self._claim(batch)) is None:
+            del self._shared[batch.number]
+        else:
+            instance.allow(_ITERATIONS)
+            result = batch.function(batch.chunks[index])
+            notes = instance.departures, instance.relied, instance.reach.cut
+            channel.send((batch.number, index, result, self._take_costly(), notes))
+            self.pulse()
