@@ -244,3 +244,13 @@ Wide == x \in [a : UNION {[{1} -> Int]}]
 Narrow == x \in [a : UNION {[{1} -> Nat]}]"""
     answers = explore(body, "INIT Init NEXT Next INVARIANTS Wide Narrow")
     assert (answers["Wide"].status, answers["Narrow"].status) == (Status.TRUE_IN_ALL, Status.VIOLATED)
+
+
+def test_membership_in_a_union_with_a_set_of_numbers(explore: Explore) -> None:
+    body = r"""VARIABLE x
+Init == x = 1
+Next == x' = IF x > -2 THEN x - 1 ELSE x
+Wide == x \in UNION {Nat, {-1}, {-2}}
+Narrow == x \in UNION {Nat, {-1}}"""
+    answers = explore(body, "INIT Init NEXT Next INVARIANTS Wide Narrow")
+    assert (answers["Wide"].status, answers["Narrow"].status) == (Status.TRUE_IN_ALL, Status.VIOLATED)

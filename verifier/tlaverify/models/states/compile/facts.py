@@ -321,7 +321,9 @@ class TermProperties:
     def lists_infinite_type(self, term: Term) -> bool:
         """Whether the term is a list such as ``{[S -> Nat]}``.  Its UNION serves only to test membership."""
         members = term.args if is_builtin(term, "{}") else ()
-        return any(is_builtin_of(member, ("[->]", "Seq")) and self.infinite(member) for member in members)
+        return any(
+            is_builtin_of(member, ("[->]", *_INFINITE)) and self.infinite(member) for member in members
+        )
 
     def infinite(self, term: Term) -> bool:
         """Whether the value can be an infinite set."""
