@@ -12,6 +12,8 @@ from typing import Any, Final
 _SIZE_BYTES: Final = 8
 _BUFFER_BYTES: Final = 1 << 22
 _READ_BYTES: Final = 1 << 16
+_FORMAT: Final = 2
+"""Later versions of ``marshal`` look for shared objects, which is slow for long lists of keys."""
 
 
 class MessageChannel:
@@ -27,7 +29,7 @@ class MessageChannel:
 
     def send(self, message: Any) -> None:
         """What does not fit into the socket now is sent during later calls of ``send`` or ``receive``."""
-        data = marshal.dumps(message)
+        data = marshal.dumps(message, _FORMAT)
         self._outgoing += len(data).to_bytes(_SIZE_BYTES) + data
         self._flush()
 
