@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import signal
+import socket
 import sys
 from collections.abc import Callable
 from dataclasses import replace
@@ -16,6 +17,7 @@ import pytest
 from tlaverify.check.session.find_model import find_model
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.meter import METER, SECOND
+from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
@@ -139,6 +141,83 @@ def test_all_methods_give_the_same_results(tmp_path: Path, seed: int) -> None:
     plain, cached, parallel = (results(model, explored(model, r, 400)) for r in (PLAIN, CACHED, PARALLEL))
     assert cached == plain
     assert parallel == plain
+
+
+def same_results(model: TlcModel, limit: int) -> ModelChecker:
+    plain = explored(model, PLAIN, limit)
+    for resources in (CACHED, PARALLEL):
+        other = explored(model, resources, limit)
+        assert results(model, other) == results(model, plain)
+        assert other.model.instance.departures == plain.model.instance.departures
+    return plain
+
+
+@pytest.mark.parametrize("limit", [150, 1_000])
+@pytest.mark.parametrize(
+    ("value", "setting"),
+    [
+        ("x", "INVARIANT Small"),
+        ("x", "CONSTRAINT Small"),
+        ("x % 100", "INVARIANT Small"),
+        (r"x + 0 \div (125 - x)", "INVARIANT Small"),
+        (r"x + 0 \div (115 - x)", "INVARIANT Small"),
+    ],
+)
+def test_many_initial_states(tmp_path: Path, value: str, setting: str, limit: int) -> None:
+    body = rf"""VARIABLE n
+Init == \E x \in 1..300 : n = {value}
+Next == n' = n
+Small == n < 120"""
+    same_results(read(tmp_path, body, f"INIT Init NEXT Next {setting}"), limit)
+
+
+@pytest.mark.parametrize(
+    ("step", "status"),
+    [
+        ("<<Next>>_<<x, y>>", Status.TRUE_IN_ALL),
+        ("<<Next>>_x", Status.VIOLATED),
+        ("<<Next>>_(x - x)", Status.VIOLATED),
+        ("<<y' # y>>_y", Status.TRUE_IN_ALL),
+        (r"<<x' \in 0..9>>_y", Status.TRUE_IN_ALL),
+        (r"<<x' \in Nat /\ y' = 1 - y>>_y", Status.TRUE_IN_ALL),
+        (r"<<x' \in -500..9 /\ y' = 1 - y>>_y", Status.TRUE_IN_ALL),
+        (r"<<x' < 9 /\ Next>>_y", Status.VIOLATED),
+    ],
+)
+def test_generating_the_steps_of_a_property_is_like_testing_them(
+    tmp_path: Path, step: str, status: Status
+) -> None:
+    body = rf"""VARIABLES x, y
+Next == x' \in 0..9 /\ y' = 1 - y
+Spec == x = 0 /\ y = 0 /\ [][Next]_<<x, y>> /\ WF_y(Next)
+Live == []<>{step}"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live")
+    live = next(check for check in model.checks(model.system()) if check.name == "Live")
+    assert same_results(model, 100).finding(live).status is status
+
+
+def test_a_predicate_that_the_search_for_lassos_skips_must_have_a_value(tmp_path: Path) -> None:
+    body = r"""VARIABLES x, y
+Next == x < 40 /\ x' = x + 1 /\ y' = x \div 30
+Spec == x = 0 /\ y = 0 /\ [][Next]_<<x, y>> /\ WF_x(Next)
+Live == <>(y = 0 \/ 1 \div (35 - x) < 2)"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    assert same_results(model, 100).finding(EVALUATION).status is Status.VIOLATED
+
+
+@forks
+def test_both_ends_of_a_channel_send_more_than_the_socket_holds() -> None:
+    ends, message = [*map(MessageChannel, socket.socketpair())], bytes(10_000_000)
+    for end in ends:
+        end.send(message)
+    received: list[bytes] = []
+    while len(received) < 2:
+        received += ends[0].receive() + ends[1].receive()
+    assert received == [message, message]
+    ends[0].close()
+    with pytest.raises(ConnectionError):
+        ends[1].receive()
+    ends[1].close()
 
 
 @pytest.fixture(scope="module")

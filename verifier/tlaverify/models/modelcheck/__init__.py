@@ -23,6 +23,7 @@
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
 ``tableau``     the automaton of a temporal formula.
+``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.

@@ -6,7 +6,7 @@ Unlike in TLC, the exploration goes on after a violation, until every check is s
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from itertools import islice, product
 from math import inf
@@ -88,6 +88,8 @@ class ModelChecker:
         )
         self._liveness_checked = STATES_PER_BATCH // _LIVENESS_GROWTH
         self._live_coverage: dict[Check, Coverage] = {}
+        self._evaluated: dict[Check, int] = {}
+        """For each property, the number of expanded states in which its predicates have values."""
         self._possible: Final = [check for check in checks if check.kind is CheckKind.POSSIBLE]
         self._replaced: Final = model.replaced_in(c.formula for c in checks if c.formula is not None)
         for check in checks:
@@ -259,7 +261,7 @@ class ModelChecker:
         if not coverage.states or not due or self.out_of_memory:
             return
         self._traversal.end_waves()
-        search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
+        search = LassoSearch(graph.parents, graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
         search.rule_out(due.values(), self._workers, self._traversal.jobs(parallel))
         for check, formula in due.items():
             try:
@@ -283,7 +285,15 @@ class ModelChecker:
 
     def _require_values(self, check: Check) -> None:
         """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""
-        for key, holds in product(self._graph.edges, self._checks.predicates[check]):
+        tests, predicates = self._checks.tests, self._checks.predicates[check]
+        keys = [*islice(self._graph.edges, self._evaluated.get(check, 0), None)]
+        with suppress(NotExplored):
+            for start, predicate in product(range(0, len(keys), STATES_PER_BATCH), predicates):
+                tests.require_values(predicate, keys[start : start + STATES_PER_BATCH])
+                self._workers.pulse()
+            self._evaluated[check] = len(self._graph.edges)
+            return
+        for key, holds in product(keys, map(tests, predicates)):  # find the first state with an error
             charge(Operation.TRANSITION)
             try:
                 holds(key, key)

@@ -8,7 +8,6 @@ from typing import Final
 
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.modelcheck.graph import ExploredGraph
-from tlaverify.models.modelcheck.liveness import StepTest, StepTests
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
@@ -23,7 +22,8 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.split import split_property, state_predicates
-from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form
+from tlaverify.models.modelcheck.step_tests import StepTest, StepTests
+from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, fairness_of, negated
 from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -69,7 +69,7 @@ class Checks:
         self.step_tests: list[PartialCheck] = []
         self.liveness: dict[Check, Ltl] = {}
         """For each property, the formula of the behaviours that violate its liveness part."""
-        self.predicates: dict[Check, list[StepTest]] = {}
+        self.predicates: dict[Check, list[StepAtom]] = {}
         """For each property, the state predicates in its liveness part."""
         self.failures = 0
         self.incomplete = ""
@@ -96,9 +96,10 @@ class Checks:
             for atom in parts.always:
                 self._add_always(check, atom)
             if parts.rest:
-                fairness = [normal_form(instance, f) for f in instance.system.fairness]
-                self.liveness[check] = both([negated(both(parts.rest)), *fairness])
-                self.predicates[check] = [self.tests(a) for a in state_predicates(instance, parts.rest)]
+                self.liveness[check] = both([negated(both(parts.rest)), fairness_of(instance)])
+                self.predicates[check] = [*dict.fromkeys(state_predicates(instance, parts.rest))]
+                for predicate in self.predicates[check]:  # report at once what cannot be compiled
+                    self.tests(predicate)
 
     def _add_always(self, check: Check, atom: StepAtom) -> None:
         instance = self._model.instance

@@ -317,10 +317,10 @@ class Exploration:
         covered = [check for check, proof in proofs.items() if not proof.gap]
         sparingly = all(check in covered or not checker.is_open(check) for check in self._checks)
         limit = min(max_states, _FIRST_STATES)
+        # A proved property is dropped in large graphs, so its search for lassos must not be put off.
+        prompt = _PROVED_LIVENESS_STATES if covered else _FIRST_STATES
         while True:
-            self.explore(
-                limit, sparingly, parallel=True, interim=_PROVED_LIVENESS_STATES < limit < max_states
-            )
+            self.explore(limit, sparingly, parallel=True, interim=prompt < limit < max_states)
             if until_violated and self.is_violated:
                 return
             if limit == max_states or not checker.needs_states:

@@ -14,10 +14,11 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.models.modelcheck.liveness import LassoSearch, StepTests
+from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch, Resources
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.temporal import both, normal_form
+from tlaverify.models.modelcheck.step_tests import StepTests
+from tlaverify.models.modelcheck.temporal import fairness_of
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
@@ -106,7 +107,7 @@ def has_fair_behaviour(instance: Instance, limit: int, resources: Resources = ON
 def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
     """Grow the graph depth first, because that soon reaches a cycle or a final state."""
     instance, tests = space.instance, StepTests(space)
-    fairness = both([normal_form(instance, formula) for formula in instance.system.fairness])
+    fairness = fairness_of(instance)
     initial = iter(instance.all_initial())
     graph: dict[int, Sequence[int]] = {}
     roots: list[int] = []
@@ -125,7 +126,8 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
                 stack += graph[key]
         if not roots:
             return None
-        if LassoSearch(list(dict.fromkeys(roots)), graph, tests, memory.check).find(fairness) is not None:
+        search = LassoSearch({*graph, *stack}, roots, graph, tests, memory.check)
+        if search.find(fairness) is not None:
             return True
         if len(graph) < size:
             return False

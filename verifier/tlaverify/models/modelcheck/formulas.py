@@ -1,6 +1,6 @@
 """Formulas and state functions that remember their values.
 
-A value is first looked up under the variables that the term mentions.  A formula that often misses there
+At first a value is looked up under the variables that the term mentions.  A formula that often misses there
 gets a second cache, by cells, and keeps it as long as most lookups hit.  Only the ordinary code reports
 errors: if the tracked code fails, the second cache is dropped.
 """
@@ -63,6 +63,23 @@ class CachedTerm:
         known.update(dict.fromkeys(new, True))
         return True
 
+    def require_values(self, keys: Sequence[int]) -> None:
+        """Evaluate a state function for all keys, only to meet its errors."""
+        if self._by_cells and not self._split:
+            # One key stands for all that agree with it on these cells, unless it reads further ones.
+            tree = self._by_cells[0][0]
+            read = tree.read
+            self._evaluate_distinct(keys, self._space.layout.projections[read].mask)
+            if self._by_cells and tree.read == read:
+                return
+        self._evaluate_distinct(keys, self._now.mask)
+
+    def _evaluate_distinct(self, keys: Sequence[int], mask: int) -> None:
+        distinct = dict(zip(map(mask.__and__, keys), keys, strict=True))
+        charge(Operation.TRANSITION, len(distinct) + len(keys) // _LOOKUPS_PER_TRANSITION)
+        for key in distinct.values():
+            self.value(key, key)
+
     def select(self, wanted: bool, key: int, following: Sequence[int]) -> Sequence[int]:
         """The successors of a key for whose steps an action has the wanted truth value."""
         if not self._by_cells:
@@ -85,11 +102,19 @@ class CachedTerm:
         return self._cached(key, after)
 
     def _of_state(self, key: int, _: int) -> Any:
+        if self._by_cells and not self._split:  # a single tree is about as fast as the cache by variables
+            tree, code = self._by_cells[0]
+            self._lookups += 1
+            found = tree.roots.get(0)
+            while type(found) is TreeNode:
+                found = found.table.get(key & found.field.mask)
+            if found is not None or (found := self._track(tree, code, key, 0)) is not None:
+                return found
         key &= self._now.mask
         found = self._by_variables.get(key)
         if found is None:
             found = self._from_cells((key,)) if self._by_cells else None
-            if found is None or (self._split and not found):
+            if not found:
                 found = self._evaluate(key)
             self._keep(key, found)
         return found

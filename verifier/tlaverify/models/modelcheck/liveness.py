@@ -9,27 +9,26 @@ Sources: R. Tarjan, "Depth-first search and linear graph algorithms" (1972); E. 
 
 from __future__ import annotations
 
+import itertools
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import cache, partial, reduce
+from functools import reduce
 from itertools import compress
 from operator import and_
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.simplify import simplify_formula
-from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.step_tests import StepFilter, StepTest, StepTests
 from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
-from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both
+from tlaverify.models.modelcheck.temporal import Ltl, both
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import WaveWorkers
+from tlaverify.models.states.cells import Memo
 from tlaverify.models.states.problems import NotExplored
 
-StepTest: TypeAlias = Callable[[int, int], bool]
-StepFilter: TypeAlias = Callable[[int, Sequence[int]], Sequence[int]]
 _Edges: TypeAlias = Mapping[int, Sequence[int]]
 
 _EDGES_PER_CHARGE: Final = 20_000
@@ -43,73 +42,50 @@ class StateLasso:
     loop: int
 
 
-class StepTests:
-    """Compiles propositional formulas to tests of a step between two keys.  Both raise NotExplored."""
-
-    def __init__(self, space: StateSpace) -> None:
-        self.instance: Final = space.instance
-        self._atom = cache(partial(CachedTerm, space, formula=True, invariant=False))
-        self._tests: dict[Ltl, StepTest] = {}
-
-    def __call__(self, formula: Ltl) -> StepTest:
-        if formula not in self._tests:
-            self._tests[formula] = self._compiled(formula)
-        return self._tests[formula]
-
-    def is_action(self, formula: Ltl) -> bool:
-        """Whether the test looks at the second key."""
-        if isinstance(formula, StepAtom):
-            return bool(self.instance.reads(formula.term).after)
-        return any(map(self.is_action, formula.args))
-
-    def selection(self, formula: Ltl) -> StepFilter:
-        """A function that gives those successors of a key whose steps satisfy the formula."""
-        if not self.is_action(formula):
-            holds = self(formula)
-            return lambda key, following: following if holds(key, key) else ()
-        if isinstance(formula, StepAtom):
-            return partial(self._atom(formula.term, formula.bindings).select, formula.positive)
-        if formula.op == "or":
-            holds = self(formula)
-            return lambda key, following: [after for after in following if holds(key, after)]
-        parts = [self.selection(part) for part in formula.args]
-
-        def select(key: int, following: Sequence[int]) -> Sequence[int]:
-            for part in parts:
-                following = following and part(key, following)
-            return following
-
-        return parts[0] if len(parts) == 1 else select
-
-    def _compiled(self, formula: Ltl) -> StepTest:
-        if isinstance(formula, StepAtom):
-            holds = self._atom(formula.term, formula.bindings).value
-            return holds if formula.positive else lambda s, t: not holds(s, t)
-        parts, decisive = [self(a) for a in formula.args], formula.op == "or"
-
-        def junction(key: int, after: int) -> bool:
-            for part in parts:
-                if part(key, after) == decisive:
-                    return decisive
-            return not decisive
-
-        return parts[0] if len(parts) == 1 else junction
-
-
 class LassoSearch:
     """Searches in one graph.
 
-    graph  the successors of each key.  A key without an entry can only stutter.
-    pulse  is called now and then, and may raise an exception to end the search.
+    states  each key of the graph once.
+    graph   the successors of each key.  A key without an entry can only stutter.
+    pulse   is called now and then, and may raise an exception to end the search.
     """
 
     def __init__(
-        self, initial: Sequence[int], graph: _Edges, tests: StepTests, pulse: Callable[[], None]
+        self,
+        states: Iterable[int],
+        initial: Sequence[int],
+        graph: _Edges,
+        tests: StepTests,
+        pulse: Callable[[], None],
     ) -> None:
-        self.initial, self.graph, self.tests, self._pulse = initial, graph, tests, pulse
+        self.tests, self.count = tests, _Effort(pulse).count
         self._empty: set[Automaton] = set()
         """The automata that accept no behaviour of the graph."""
-        self._uncharged = 0
+        self._product: _Product | None = None
+        # Keys are slow to hash, and each case of a formula goes through the edges.  So states get numbers.
+        numbers = dict(zip(states, itertools.count()))
+        self.initial: Final = [numbers.setdefault(key, len(numbers)) for key in dict.fromkeys(initial)]
+        self.keys: Final = [*numbers]
+        self._graph, self._number = graph, numbers.__getitem__
+        self._following: list[tuple[int, ...]] = [()] * len(self.keys)
+        self.count(len(self.keys) // 2)
+
+    def following(self, state: int) -> tuple[int, ...]:
+        """The numbers of a state and its successors."""
+        if not (found := self._following[state]):
+            found = self._following[state] = (
+                state,
+                *map(self._number, self._graph.get(self.keys[state], ())),
+            )
+            self.count(len(found) // 2)
+        return found
+
+    def _lasso(self, automaton: Automaton) -> StateLasso | None:
+        """Cases often differ only in their pairs, and then share a product."""
+        if self._product is None or self._product.transitions != automaton.transitions:
+            self._product = None  # free its memory first
+            self._product = _Product(automaton, self)
+        return self._product.lasso(automaton.pairs)
 
     def _cases(self, formula: Ltl) -> Iterator[Automaton]:
         return automata(simplify_formula(self.tests.instance, formula))
@@ -117,7 +93,7 @@ class LassoSearch:
     def find(self, formula: Ltl) -> StateLasso | None:
         """A behaviour that satisfies the formula; None if the graph has none.  Raises NotExplored."""
         for automaton in self._cases(formula):
-            if automaton not in self._empty and (lasso := _Product(automaton, self).lasso()) is not None:
+            if automaton not in self._empty and (lasso := self._lasso(automaton)) is not None:
                 return lasso
             self._empty.add(automaton)
         return None
@@ -131,7 +107,7 @@ class LassoSearch:
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
 
                 def is_empty(number: int) -> bool:
-                    return _Product(cases[number], self).lasso() is None
+                    return self._lasso(cases[number]) is None
 
                 if len(cases) > 1:
                     workers.start(min(jobs, len(cases)), (is_empty,))
@@ -139,8 +115,15 @@ class LassoSearch:
         finally:
             workers.stop()
 
+
+class _Effort:
+    """Charges the meter for a search, and calls its ``pulse``."""
+
+    def __init__(self, pulse: Callable[[], None]) -> None:
+        self._pulse, self._uncharged = pulse, 0
+
     def count(self, edges: int) -> None:
-        """Charge the meter for looking at a node with so many edges."""
+        """Charge for looking at a node, and for work that takes as long as so many transitions."""
         self._uncharged += edges + 1
         if self._uncharged > _EDGES_PER_CHARGE:
             edges, self._uncharged = self._uncharged, 0
@@ -155,44 +138,56 @@ class _Product:
     """
 
     def __init__(self, automaton: Automaton, search: LassoSearch) -> None:
-        tests, graph, self._count = search.tests, search.graph, search.count
-        pairs = [pair for pair in automaton.pairs if pair.recurring]
-        # These remove their edges together, so that the components are computed only once more.
-        if stable := [pair.stable for pair in automaton.pairs if pair.stable and not pair.recurring]:
-            pairs.insert(0, StreettPair(both(stable), None))
-        self._pairs = [
-            (tests.selection(p.stable) if p.stable else None, tests(p.recurring) if p.recurring else None)
-            for p in pairs
-        ]
-        self._keys, self._parents = list(search.initial), [-1] * len(search.initial)
-        self._places = [0] * len(search.initial)
+        self.transitions: Final = automaton.transitions
+        self._tests, self._count = search.tests, search.count
+        self._pairs: list[tuple[StepFilter | None, StepFilter | None]] = []
+        self._parents, self._places = [-1] * len(search.initial), [0] * len(search.initial)
         self._postponed = {move.target: move.postponed for own in automaton.transitions for move in own}
         """All transitions to a node of the automaton postpone the same bits."""
         self._edges: dict[int, Sequence[int]] = {}
-        keys, places = self._keys, self._places
-        numbers: list[dict[int, int]] = [{} for _ in automaton.transitions]
-        numbers[0].update((key, n) for n, key in enumerate(keys))
+        self._keys = [*map(search.keys.__getitem__, self._grow(automaton, search))]
+        self._components = sorted(_components(self._edges, self._count), key=min)
+
+    def _grow(self, automaton: Automaton, search: LassoSearch) -> list[int]:
+        """Add all reachable nodes and their edges.  Returns the state of each node."""
+        states, keys, places = [*search.initial], search.keys, self._places
+        nodes = Memo[int, list[int]](lambda _: [-1] * len(keys))  # by place and state
+        for node, state in enumerate(states):
+            nodes[0][state] = node
         cyclic = self._accepting_transitions(automaton)
         moves = [
-            [(tests.selection(both(t.guards)), t.target, (place, t.target) in cyclic) for t in own]
+            [(*self._guard(t.guards), t.target, (place, t.target) in cyclic) for t in own]
             for place, own in enumerate(automaton.transitions)
         ]
-        for node, key in enumerate(keys):  # grows during the iteration
+        for node, state in enumerate(states):  # grows during the iteration
             edges: list[int] = []
-            following = (key, *graph.get(key, ()))
-            for select, place, keep in moves[places[node]]:
-                known, allowed = numbers[place], select(key, following)
+            key, work = keys[state], 1
+            for holds, select, place, keep in moves[places[node]]:
+                if holds and not holds(key, key):
+                    continue
+                known = nodes[place]
+                allowed: Sequence[int] = search.following(state)
+                if select:
+                    allowed = self._select(select, keys, state, allowed)
+                work += 1 + len(allowed) // 8
                 for after in allowed:
-                    if after not in known:
-                        known[after] = len(keys)
-                        keys.append(after)
+                    if known[after] < 0:
+                        known[after] = len(states)
+                        states.append(after)
                         places.append(place)
                         self._parents.append(node)
-                if keep:
-                    edges += map(known.__getitem__, allowed)
+                    if keep:
+                        edges.append(known[after])
             if edges:
                 self._edges[node] = tuple(edges)
-            self._count(len(following))
+            self._count(work)
+        return states
+
+    def _guard(self, guards: Sequence[Ltl]) -> tuple[StepTest | None, StepFilter | None]:
+        """A test of the state if that decides, and otherwise a filter of its steps."""
+        if self._tests.is_action(formula := both(guards)):
+            return None, self._tests.selection(formula)
+        return self._tests(formula) if guards else None, None
 
     def _accepting_transitions(self, automaton: Automaton) -> set[tuple[int, int]]:
         edges = {place: [t.target for t in own] for place, own in enumerate(automaton.transitions)}
@@ -203,8 +198,16 @@ class _Product:
         )
         return {(s, t) for places in accepting for s in places for t in edges[s] if t in places}
 
-    def lasso(self) -> StateLasso | None:
-        found = self._accepted(self._edges, ())
+    def lasso(self, conditions: Sequence[StreettPair]) -> StateLasso | None:
+        pairs, select = [pair for pair in conditions if pair.recurring], self._tests.selection
+        # These remove their edges together, so that the components are computed only once more.
+        if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
+            pairs.insert(0, StreettPair(both(stable), None))
+        self._pairs = [
+            (select(p.stable) if p.stable else None, select(p.recurring) if p.recurring else None)
+            for p in pairs
+        ]
+        found = self._accepted(self._edges, self._components, ())
         if found is None:
             return None
         edges, required = found
@@ -221,17 +224,21 @@ class _Product:
         return StateLasso((*before, *repeated[1:]), len(before) - 1)
 
     def _accepted(
-        self, edges: _Edges, applied: Sequence[StepFilter]
+        self, edges: _Edges, components: Iterable[list[int]], applied: Sequence[StepFilter]
     ) -> tuple[_Edges, list[tuple[int, int]]] | None:
         """An accepted component, and the edges that a cycle in it must take.
 
         applied  the filters that all edges have passed.
         """
-        for component in sorted(_components(edges, self._count), key=min):
+        for component in components:
             if len(component) == 1 and self._cannot_stay(self._keys[component[0]]):
                 continue
-            inside = set(component).__contains__
-            own = {n: [*filter(inside, edges[n])] for n in sorted(component)}
+            inside = set(component)
+            own = {
+                n: edges[n] if inside.issuperset(edges[n]) else [*filter(inside.__contains__, edges[n])]
+                for n in sorted(component)
+            }
+            self._count(len(own) + sum(map(len, own.values())) // 8)
             found = self._refined(own, applied)
             if found is not None:
                 return found
@@ -240,7 +247,7 @@ class _Product:
     def _cannot_stay(self, key: int) -> bool:
         """Whether stuttering for ever violates a pair.  Most components are such single states."""
         for number, (stable, recurring) in enumerate(self._pairs):
-            if not (recurring and recurring(key, key)) and not (stable and stable(key, (key,))):
+            if not (recurring and recurring(key, (key,))) and not (stable and stable(key, (key,))):
                 self._pairs.insert(0, self._pairs.pop(number))
                 self._count(2 * number + 2)
                 return True
@@ -262,71 +269,76 @@ class _Product:
         if postponed:
             return None
 
-        def first(test: StepTest, steps: Iterable[tuple[int, int]]) -> tuple[int, int] | None:
-            for step in steps:
-                self._count(1)
-                if test(keys[step[0]], keys[step[1]]):
-                    return step
+        def first(select: StepFilter, steps: Iterable[tuple[int, Sequence[int]]]) -> tuple[int, int] | None:
+            for source, targets in steps:
+                for target in self._select(select, keys, source, targets):
+                    return source, target
             return None
 
         for number, (stable, recurring) in enumerate(self._pairs):
             if stable in applied:
                 continue
             if recurring is not None:
-                steps = ((source, target) for source, own in edges.items() for target in own)
-                if (step := first(recurring, required) or first(recurring, steps)) is not None:
+                chosen = ((source, (target,)) for source, target in required)
+                if (step := first(recurring, chosen) or first(recurring, edges.items())) is not None:
                     required += [] if step in required else [step]
                     continue
             if stable is None:  # the next component is likely to be unfair in the same way
                 self._pairs.insert(0, self._pairs.pop(number))
                 return None
-            kept = {n: self._select(stable, n, own) for n, own in edges.items()}
+            kept = {n: self._select(stable, keys, n, own) for n, own in edges.items()}
             if any(len(kept[n]) < len(own) for n, own in edges.items()):
-                return self._accepted(kept, (*applied, stable))
+                return self._accepted(
+                    kept, sorted(_components(kept, self._count), key=min), (*applied, stable)
+                )
         return edges, required
 
-    def _select(self, select: StepFilter, node: int, targets: Sequence[int]) -> Sequence[int]:
-        self._count(len(targets))
-        following = [*map(self._keys.__getitem__, targets)]
-        allowed = select(self._keys[node], following)
+    def _select(
+        self, select: StepFilter, keys: list[int], node: int, targets: Sequence[int]
+    ) -> Sequence[int]:
+        self._count(2 + len(targets))
+        following = [*map(keys.__getitem__, targets)]
+        allowed = select(keys[node], following)
+        if not allowed:
+            return ()
         if len(allowed) == len(targets):
             return targets
-        return [*compress(targets, map(set(allowed).__contains__, following))]
+        return tuple(compress(targets, map(set(allowed).__contains__, following)))
 
 
 def _components(edges: _Edges, count: Callable[[int], None]) -> Iterator[list[int]]:
     """The strongly connected components that have a cycle.  A node without an entry has no edges."""
     finished = len(edges) + 1
-    low: dict[int, int] = {}
+    low = dict.fromkeys(edges, -1)
     stack: list[int] = []
     for root in edges:
-        if root in low:
+        if low[root] >= 0:
             continue
         low[root] = 0
         calls = [(root, iter(edges[root]), 0)]
         stack.append(root)
         while calls:
             node, todo, index = calls[-1]
+            least = low[node]
             for target in todo:
-                if target not in low:
-                    if target not in edges:
-                        continue
-                    low[target] = len(stack)
-                    calls.append((target, iter(edges[target]), len(stack)))
-                    stack.append(target)
-                    break
-                if low[target] < low[node]:
-                    low[node] = low[target]
+                if (reached := low.get(target, finished)) < least:
+                    if reached < 0:
+                        low[node], low[target] = least, len(stack)
+                        calls.append((target, iter(edges[target]), len(stack)))
+                        stack.append(target)
+                        break
+                    least = reached
             else:
                 calls.pop()
-                count(len(edges[node]) // 4)
-                if low[node] < index:
+                count(1 + len(edges[node]) // 8)
+                if least < index:
                     parent = calls[-1][0]
-                    low[parent] = min(low[parent], low[node])
+                    low[node], low[parent] = least, min(low[parent], least)
                     continue
                 component = stack[index:]
                 del stack[index:]
-                low.update(dict.fromkeys(component, finished))
+                for member in component:
+                    low[member] = finished
                 if len(component) > 1 or node in edges[node]:
                     yield component
 

@@ -9,10 +9,10 @@ from collections.abc import Collection, Sequence
 
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import function
-from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import Check
 from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.states.problems import COUNTED, NotExplored
 
 

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import product
 from typing import Literal, TypeAlias
+from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children
@@ -42,6 +43,7 @@ class Connective:
 
 Ltl: TypeAlias = StepAtom | Connective
 
+_FAIRNESS = WeakKeyDictionary[Instance, Ltl]()
 _TEMPORAL = ("[]", "<>", "~>", "-+->", "WF_", "SF_")
 
 
@@ -126,6 +128,13 @@ def negated(formula: Ltl) -> Ltl:
 def normal_form(instance: Instance, formula: Term) -> Ltl:
     r"""The negation normal form.  Raises NotExplored for ``\EE``, ``-+->`` and infinite domains."""
     return _Translation(instance).of(formula, ())
+
+
+def fairness_of(instance: Instance) -> Ltl:
+    """The normal form of all fairness conditions.  It is kept, so that its atoms are compiled only once."""
+    if instance not in _FAIRNESS:
+        _FAIRNESS[instance] = both([normal_form(instance, formula) for formula in instance.system.fairness])
+    return _FAIRNESS[instance]
 
 
 def count_strong_fairness(instance: Instance, formulas: Iterable[Term]) -> int:

@@ -10,8 +10,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import reduce
-from operator import or_
 from time import perf_counter
 from typing import Final, TypeAlias
 
@@ -73,14 +71,12 @@ class _Case:
     """Neighbouring ground actions with their tracked code, or a whole action without.
 
     name  means the same in all processes, although each chooses its own cases.
-    read  all cells that it has read so far.
     """
 
     action: _Action
     tree: Tree
     codes: Sequence[GroundCode]
     name: CaseName
-    read: CellSet = 0
 
 
 class _Guards:
@@ -199,7 +195,6 @@ class CachedTransitions:
                 self._store(case, key, reads, steps)
 
     def _store(self, case: _Case, key: int, reads: Sequence[CellSet], steps: Steps) -> None:
-        case.read = reduce(or_, reads, case.read)
         self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4)
 
     def _miss(self, case: _Case, key: int) -> Iterable[tuple[int, int]]:
@@ -303,11 +298,11 @@ def _alike(cases: Iterable[_Case]) -> list[list[GroundCode]]:
     runs: list[list[GroundCode]] = []
     read = 0
     for case in cases:
-        if not runs or read | case.read not in (read, case.read):
+        if not runs or read | case.tree.read not in (read, case.tree.read):
             runs.append([])
             read = 0
         runs[-1] += case.codes
-        read |= case.read
+        read |= case.tree.read
     return runs
 
 

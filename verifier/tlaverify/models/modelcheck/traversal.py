@@ -14,12 +14,12 @@ from typing import Final
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
 from tlaverify.models.modelcheck.graph import ExploredGraph
-from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import DEADLOCK
 from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.waves import MAX_WAVE, Expectations, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers

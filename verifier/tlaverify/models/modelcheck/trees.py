@@ -38,10 +38,14 @@ class TreeNode:
 
 @dataclass(slots=True, eq=False)
 class Tree:
-    """``roots`` has a node or a result for each change of a step, or under 0 for a single state."""
+    """``roots`` has a node or a result for each change of a step, or under 0 for a single state.
+
+    read  all cells that were read for its results.
+    """
 
     roots: dict[int, Any]
     size: int = 0
+    read: CellSet = 0
 
 
 class Forest:
@@ -71,6 +75,7 @@ class Forest:
         if self._size > _MIN_SIZE + self.room:
             self.clear(max(self._trees, key=lambda other: other.size))
         table, index, missing = tree.roots, root, reduce(or_, reads, 0)
+        tree.read |= missing
         depth = bits = 0
         while missing:
             node = table.get(index)

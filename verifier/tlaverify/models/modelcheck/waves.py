@@ -17,8 +17,8 @@ from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph
-from tlaverify.models.modelcheck.liveness import StepTest
 from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import WaveWorkers, WorkBatch
 from tlaverify.models.states.problems import NotExplored
@@ -135,17 +135,17 @@ class Waves:
         self._workers.map(self._test, _chunks([key for *_, outside in expansions for key in outside]))
         if len(seen) + len(keys) >= limit:
             raise _Remarkable
-        if self._expected.keep_edges:
-            edges = [own for *_, all_edges, _ in expansions for own in all_edges]
-            if rejected:
-                edges = [tuple([after for after in own if after not in rejected]) for own in edges]
-            graph.edges.update(zip(sources, edges, strict=True))
         steps = list(origins.values() if len(keys) == len(origins) else map(origins.__getitem__, keys))
         actions = self._actions
         parents = [sources[origin // actions] for origin in steps]
         # In this order, Ctrl-C can at worst cause states to be expanded twice.
         graph.queue.extend(keys)
         seen.update(zip(fingerprints, parents, strict=True))
+        if self._expected.keep_edges:
+            edges = [own for *_, all_edges, _ in expansions for own in all_edges]
+            if rejected:
+                edges = [tuple([after for after in own if after not in rejected]) for own in edges]
+            graph.edges.update(zip(sources, edges, strict=True))
         graph.newest = graph.queue[-1]
         graph.found.update([origin % actions for origin in steps])
         totals = map(sum, zip(*(taken for _, _, taken, *_ in expansions), strict=True))
@@ -195,7 +195,8 @@ class Waves:
             if expected.keep_edges:
                 edges.append(tuple({key ^ change: None for _, change in steps if change}))
             origin += actions
-        charge(Operation.TRANSITION, sum(taken) * (1 + len(expected.step_tests)) + 4 * len(keys))
+        per_step = len(expected.step_tests) + (2 if expected.keep_edges else 1)
+        charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
         new = len(origins) - before
         return _last(origins, new), _last(origins.values(), new), taken, edges, outside
 

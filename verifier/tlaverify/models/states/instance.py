@@ -10,7 +10,7 @@ from math import isqrt
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
@@ -41,7 +41,7 @@ from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.explore import Reached, State, explore
-from tlaverify.models.states.problems import MIXED, AssertionFailed, Fault, NotExplored
+from tlaverify.models.states.problems import INFINITE, MIXED, REORDERED, AssertionFailed, Fault, NotExplored
 from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
 
@@ -318,6 +318,25 @@ class Instance:
             yield
         finally:
             self._writer.names["step"], self._meaning.answers = before
+
+    @contextmanager
+    def trying(self, count: int) -> Iterator[None]:
+        """Like ``allowing``, for generating the steps of an action that TLC would only test.
+
+        Raises NotExplored if only a part of an infinite set was tried.  Neither that nor the order of the
+        conjuncts is recorded as a departure.
+        """
+        cut, reordered = self.reach.cut, REORDERED in self._meaning.departures
+        try:
+            self.reach.cut = False
+            with uninterrupted(), self.allowing(count):  # no other job may see the flag meanwhile
+                yield
+            if self.reach.cut:
+                raise NotExplored(INFINITE)
+        finally:
+            self.reach.cut = cut
+            if not reordered:
+                self._meaning.departures.pop(REORDERED, None)
 
     def _generator(self, formula: Term, place: Place, initial: bool) -> Any:
         name = self._compiling(lambda: write_generator(self._writer, formula, initial, place))
