@@ -325,7 +325,8 @@ class Exploration:
                 return
             if limit == max_states or not checker.needs_states:
                 break
-            limit = min(max_states, 4 * limit)
+            # Each stop ends the workers, and their caches are lost.
+            limit = min(max_states, 4 * limit) if until_violated or covered else max_states
             if limit > _PROVED_LIVENESS_STATES:
                 checker.stop_liveness(covered)
         if not sparingly:

@@ -32,8 +32,8 @@ class KeySpace:
         self.forest: Final = Forest(self.layout)
         self.key: Final = self.layout.key
         self.state: Final = Memo(self.layout.state, _RECENT_STATES).__getitem__
-        self.costly: list[CaseResult] | None = None
-        """While workers run, the new results that are cheaper to send to them than to compute again."""
+        self.news: list[CaseResult] | None = None
+        """While workers run, the results that the other processes have not been sent yet."""
 
     def projection(self, variables: Collection[Symbol]) -> Projection:
         """The cells of these variables."""

@@ -105,6 +105,8 @@ class LassoSearch:
         try:
             with suppress(NotExplored, NotShared):  # ``find`` meets the error again, if it matters
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
+                # No process should begin a large case when the others are nearly done.
+                cases.sort(key=lambda case: -sum(map(len, case.transitions)))
 
                 def is_empty(number: int) -> bool:
                     return self._lasso(cases[number]) is None

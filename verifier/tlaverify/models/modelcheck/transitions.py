@@ -10,7 +10,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from time import perf_counter
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
@@ -37,8 +36,6 @@ _MAX_MISS_RATE: Final = 0.5
 _USELESS_MISS_RATE: Final = 0.99
 _STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
-_COSTLY_SECONDS: Final = 20e-6
-"""A result that took longer is sent to the other processes.  This affects only their caches."""
 
 
 @dataclass(slots=True, eq=False)
@@ -198,7 +195,7 @@ class CachedTransitions:
         self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4)
 
     def _miss(self, case: _Case, key: int) -> Iterable[tuple[int, int]]:
-        space, action, started = self._space, case.action, perf_counter()
+        space, action = self._space, case.action
         action.misses += 1
         if not case.codes:
             if not action.stores:
@@ -215,8 +212,9 @@ class CachedTransitions:
                 self._replace_cases(action, [()])
                 raise _TrackingFailed from None
         steps = tuple([(action.number, change) for change in changes]) if changes else ()
-        if space.costly is not None and perf_counter() - started > _COSTLY_SECONDS:
-            space.costly.append((case.name, key, reads, steps))
+        # The other actions miss so often that their results are not worth sending.
+        if space.news is not None and (case.codes or action.trackable):
+            space.news.append((case.name, key, reads, steps))
         self._store(case, key, reads, steps)
         return steps
 

@@ -85,7 +85,7 @@ class WaveWorkers:
         with suppress(OSError):  # fewer processes do the same work
             self._claims = memoryview(mmap.mmap(-1, 8 * _MAX_BATCHES * _MAX_CHUNKS)).cast("Q")
             self._log = ValueLog(self._space.layout)
-            self._space.costly = []
+            self._space.news = []
             for _ in range(1, jobs):
                 self._fork()
 
@@ -93,7 +93,7 @@ class WaveWorkers:
         log, self._log, self._functions = self._log, None, ()
         if log is not None:
             log.close()
-        self._space.costly = None
+        self._space.news = None
         for pid in list(self._channels):
             self._remove(pid)
 
@@ -105,7 +105,16 @@ class WaveWorkers:
 
     def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
         """The function's result for each chunk."""
-        return self.results(self.submit(function, chunks))
+        done: list[R] = []
+        while len(done) < len(chunks) and self._are_busy():  # sending the chunks would be wasted
+            done.append(function(chunks[len(done)]))
+            self._exchange()
+            self.pulse()
+        return done + self.results(self.submit(function, chunks[len(done) :]))
+
+    def _are_busy(self) -> bool:
+        """Whether each worker has another chunk to go on with."""
+        return sum(len(b.chunks) - len(b.done) for b in self._shared.values()) > len(self._channels)
 
     def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]:
         """Let the workers begin with these chunks when they have finished the earlier ones."""
@@ -133,18 +142,21 @@ class WaveWorkers:
         return [batch.done[index] for index in range(len(batch.chunks))]
 
     def _is_pending(self, batch: WorkBatch[A, R]) -> bool:
-        """Exchange messages with the workers.  Returns whether they may still add to the batch."""
-        if costly := self._take_costly():
-            self._tell([], costly)
+        """Whether the workers may still add to the batch."""
+        self._exchange()
+        return batch.number in self._shared and len(batch.done) < len(batch.chunks)
+
+    def _exchange(self) -> None:
+        if news := self._take_news():
+            self._tell([], news)
         for pid in list(self._channels):
-            for number, index, result, costly, notes in self._receive(pid):
+            for number, index, result, news, notes in self._receive(pid):
                 self._space.instance.note_all(*notes)
                 if number in self._shared:
                     self._shared[number].done[index] = result
-                if costly:
-                    self._space.transitions.adopt(costly)
-                    self._tell([], costly, sender=pid)
-        return batch.number in self._shared and len(batch.done) < len(batch.chunks)
+                if news:
+                    self._space.transitions.adopt(news)
+                    self._tell([], news, sender=pid)
 
     def _work_ahead(self, awaited: WorkBatch[A, R]) -> bool:
         """Compute a chunk of another batch.  Returns whether there was one."""
@@ -175,17 +187,17 @@ class WaveWorkers:
         claims[index], batch.latest = batch.number, index
         return index
 
-    def _take_costly(self) -> list[Any]:
-        if not self._space.costly:
+    def _take_news(self) -> list[Any]:
+        if not self._space.news:
             return []
-        costly, self._space.costly = self._space.costly, []
-        return costly
+        news, self._space.news = self._space.news, []
+        return news
 
-    def _tell(self, batches: list[Any], costly: list[Any], sender: int = 0) -> None:
+    def _tell(self, batches: list[Any], news: list[Any], sender: int = 0) -> None:
         for pid, channel in self._channels.items():
             if pid != sender:
                 with suppress(OSError):  # ``_receive`` notices a death
-                    channel.send((batches, costly))
+                    channel.send((batches, news, self._space.forest.room))
 
     def _receive(self, pid: int) -> list[Any]:
         assert self._log is not None
@@ -239,10 +251,11 @@ class WaveWorkers:
     def _take_turn(self, channel: MessageChannel) -> None:
         """In a worker: read the messages, and compute one chunk of the oldest batch."""
         assert self._log is not None
-        for batches, costly in channel.receive():
+        for batches, news, room in channel.receive():
+            self._space.forest.room = room
             self._log.catch_up()
-            if costly:
-                self._space.transitions.adopt(costly)
+            if news:
+                self._space.transitions.adopt(news)
             for function, chunks, number, offset in batches:
                 self._shared[number] = WorkBatch(self._functions[function], chunks, number, offset)
         instance, batch = self._space.instance, next(iter(self._shared.values()), None)
@@ -254,5 +267,5 @@ class WaveWorkers:
             instance.allow(_ITERATIONS)
             result = batch.function(batch.chunks[index])
             notes = instance.departures, instance.relied, instance.reach.cut
-            channel.send((batch.number, index, result, self._take_costly(), notes))
+            channel.send((batch.number, index, result, self._take_news(), notes))
             self.pulse()
