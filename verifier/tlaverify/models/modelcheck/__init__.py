@@ -13,6 +13,7 @@
 ``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
+``channel``     the messages between them.
 ``resources``   the number of jobs, and the limit on memory.
 ``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.
@@ -22,6 +23,7 @@
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
 ``tableau``     the automaton of a temporal formula.
+``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
