@@ -34,6 +34,7 @@ def main(folder: Path, only: list[str]) -> int:
             about["property"],
             "--jobs",
             "1",
+            "--no-cache",
         ]
         words += [w for formula in about.get("assume", []) for w in ("--assume", formula)]
         before = os.times()
@@ -41,8 +42,14 @@ def main(folder: Path, only: list[str]) -> int:
         after = os.times()
         seconds = after.children_user + after.children_system - before.children_user - before.children_system
         times.append(seconds)
-        proved += ran.returncode == 0
-        result = {0: "proved", 10: "false", 11: "not proved"}.get(ran.returncode, f"exit {ran.returncode}")
+        result = {10: "false", 11: "not proved"}.get(ran.returncode, f"exit {ran.returncode}")
+        # The exit code is about the TLC model, which a proof does not cover if the model replaces Nat.
+        if (
+            ran.returncode in (0, 11)
+            and f"{about['property']} is proved for constants of every size" in ran.stdout
+        ):
+            result = "proved"
+            proved += 1
         last = (ran.stdout.strip() or ran.stderr.strip() or "-").splitlines()[-1]
         print(f"{name:30} {result:12} {seconds:7.1f}  {last[:80]}", flush=True)
     print(f"{proved} of {len(times)} proved, median {median(times):.1f} s, {sum(times):.0f} s in all")

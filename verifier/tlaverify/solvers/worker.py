@@ -63,7 +63,7 @@ class Failed:
     trace: str
 
 
-_GC_THRESHOLD: Final = 100_000
+_GC_THRESHOLD: Final = 400_000
 """Allocations between garbage collections.
 
 A query consists of many acyclic objects, so frequent collections would cost more than building it.

@@ -35,6 +35,9 @@ def looks_machine_closed(instance: Instance) -> bool:
     system, definitions = instance.system, instance.own_definitions
     listed = {_name(action.formula) for action in disjuncts(system.next, definitions, system.place)}
 
+    def is_listed(action: Term) -> bool:
+        return all(_name(a.formula) in listed for a in disjuncts(action, definitions, system.place))
+
     def is_closed(formula: Term) -> bool:
         inner = unfold_head(formula, definitions)
         if isinstance(inner, Bind):
@@ -43,7 +46,9 @@ def looks_machine_closed(instance: Instance) -> bool:
             return all(map(is_closed, inner.args))
         if not is_builtin_of(inner, ("WF_", "SF_")):
             return False
-        return all(_name(a.formula) in listed for a in disjuncts(inner.args[1], definitions, system.place))
+        # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A further condition adds no steps.
+        action = inner.args[1]
+        return is_listed(action) or (is_builtin(action, "/\\") and any(map(is_listed, action.args)))
 
     return all(map(is_closed, system.fairness))
 

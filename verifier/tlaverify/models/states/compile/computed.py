@@ -41,7 +41,7 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.evaluate.work import Work
 from tlaverify.models.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
-from tlaverify.models.states.compile.equality import MAX_SET_SIZE, member, rules, same, tlc_rules
+from tlaverify.models.states.compile.equality import MAX_SET_SIZE, in_domain, member, rules, same, tlc_rules
 from tlaverify.models.states.compile.exact import or_evaluator
 from tlaverify.models.states.compile.library import library
 from tlaverify.models.states.compile.membership import kind_inside, plain
@@ -63,7 +63,7 @@ class Computed(dict[Value, Value]):
         self.call: Callable[[Any], Value] = (lambda x: once(*x)) if several else once
 
     def __missing__(self, key: Value) -> Value:
-        if not member(key, self.domain):
+        if not in_domain(key, self.domain):
             raise NoValue(f"a function is applied to {to_text(key)}, outside its domain")
         value = self[key] = self.call(key)
         return value

@@ -73,6 +73,18 @@ def _known_members(s: LazySet) -> set[Value]:
     return set()
 
 
+def in_domain(x: Value, domain: Value) -> bool:
+    """Like ``member``, for a set that is asked about the same few values in every state."""
+    if not isinstance(domain, LazySet):
+        return member(x, domain)
+    found = _known_members(domain)
+    if x not in found and not member(x, domain):
+        return False
+    if len(found) < MAX_SET_SIZE:
+        found.add(x)
+    return True
+
+
 def included(a: Value, b: Value) -> bool:
     r"""``a \subseteq b``.  States share most elements of a set of messages, so each is tested once."""
     if type(a) is not frozenset or not isinstance(b, LazySet):
