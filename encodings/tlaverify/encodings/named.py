@@ -12,6 +12,7 @@ need the second equation; ``EQUAL_VALUES`` states it nevertheless.
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.operators import SET_OPERATIONS
@@ -22,6 +23,7 @@ NAMED_EQUAL: Final = Symbol("= by name", Kind.BUILTIN, 2)
 EQUAL_VALUES: Final = Symbol("= as values", Kind.BUILTIN, 2)
 
 
+@lru_cache(1024)
 def name_equations(t: Term) -> Term:
     """Mark each ``=`` that the hypothesis ``t`` asserts, also below quantifiers and premises.
 
