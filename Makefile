@@ -86,7 +86,7 @@ bench: .venv/.dev-stamp
 	$(BIN)/python -m bench exploration $(EXPLORATION_ARGS)
 ifdef CHECKOUTS
 	$(BIN)/python -m bench large_models $(CHECKOUTS) $(LARGE_MODELS_ARGS)
-	$(BIN)/python -m bench large_models $(CHECKOUTS) --two-jobs
+	$(BIN)/python -m bench large_models $(CHECKOUTS) --two-jobs --runs 3
 else
 	@echo 'skipped large_models: set CHECKOUTS to the folder with the repositories of bench/large_models.toml'
 endif
