@@ -6,7 +6,7 @@
 ``exploration`` a TLC model as every command explores it, and whether a proof covers it.
 ``decision``    the status of a check, from its finding and its proof.
 ``warnings``    checks that say less than they seem to.
-``fairness``    whether any behaviour satisfies the fairness conditions.
+``fairness``    whether any behaviour satisfies the fairness; ``machine_closure`` has the easy case.
 ``results``     the types of checks and findings.
 ``model``       a TLC configuration with its module; its checks, and the model to explore.
 ``checks``      what each check asks of states and steps, and the reports of violations.

@@ -227,11 +227,12 @@ class ModelChecker:
         """
         room = _SPARING_ELEMENTS * max(limit, _SPARING_STATES) if sparingly else inf
         parallel, known = parallel and not sparingly, self._graph.parents
+        progress = (0, 0)
         with self._limited(limit, _SPARING_ITERATIONS if sparingly else ITERATIONS_PER_STATE):
             while self.needs_states and len(known) < limit and self._space.layout.stored < room:
-                if (
-                    parallel and self._traversal.is_wide
-                ):  # a limit on the total would depend on the number of jobs
+                # A limit on the total would depend on the number of jobs.  But Init may only repeat states.
+                if parallel and self._traversal.is_wide and progress != (len(known), len(self._graph.queue)):
+                    progress = len(known), len(self._graph.queue)
                     self._traversal.allow(ITERATIONS_PER_STATE * limit)
                 self._traversal.advance(limit, parallel)
                 self._take_stock()

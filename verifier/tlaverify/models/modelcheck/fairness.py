@@ -13,8 +13,9 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.liveness import LassoSearch
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch, Resources
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTests
@@ -22,39 +23,11 @@ from tlaverify.models.modelcheck.temporal import fairness_of
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
-from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import unfold_head
 
 _FIRST_STATES: Final = 64
 _GROWTH: Final = 4
 _ITERATIONS_PER_STATE: Final = 2_000
-
-
-def looks_machine_closed(instance: Instance) -> bool:
-    """Whether all temporal conjuncts are WF and SF of actions that Next lists.  Arguments are ignored."""
-    system, definitions = instance.system, instance.own_definitions
-    listed = {_name(action.formula) for action in disjuncts(system.next, definitions, system.place)}
-
-    def is_listed(action: Term) -> bool:
-        return all(_name(a.formula) in listed for a in disjuncts(action, definitions, system.place))
-
-    def is_closed(formula: Term) -> bool:
-        inner = unfold_head(formula, definitions)
-        if isinstance(inner, Bind):
-            return inner.binder is Binder.FORALL and is_closed(inner.body)
-        if is_builtin(inner, "/\\"):
-            return all(map(is_closed, inner.args))
-        if not is_builtin_of(inner, ("WF_", "SF_")):
-            return False
-        # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A further condition adds no steps.
-        action = inner.args[1]
-        return is_listed(action) or (is_builtin(action, "/\\") and any(map(is_listed, action.args)))
-
-    return all(map(is_closed, system.fairness))
-
-
-def _name(action: Term) -> Symbol | Term:
-    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
 
 
 def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool:

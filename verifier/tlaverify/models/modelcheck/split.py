@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from tlaverify.kernel.term import Term, is_builtin
-from tlaverify.models.modelcheck.fairness import looks_machine_closed
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.temporal import (
     Ltl,
     StepAtom,

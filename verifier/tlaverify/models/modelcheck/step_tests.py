@@ -8,15 +8,18 @@ from itertools import filterfalse, islice
 from math import inf
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.term import Term, is_builtin, ref
+from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin, ref
 from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, GroundTerm, compile_ground
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
 from tlaverify.models.modelcheck.trees import TreeNode
-from tlaverify.models.states.instance import FAILURES
+from tlaverify.models.states.instance import FAILURES, Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.states.tracking import TrackedState
+from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import components
 
 StepTest: TypeAlias = Callable[[int, int], bool]
@@ -90,7 +93,10 @@ class StepTests:
                 return test(wanted, key, following)
             if not changes:
                 return () if wanted else following
-            return [after for after in following if (key ^ after in changes) is wanted]
+            taken = [after for after in following if key ^ after in changes]
+            if len(taken) < len(changes):  # a step outside the graph may have values that cannot be compared
+                return test(wanted, key, following)
+            return taken if wanted else _without(following, taken)
 
         return select
 
@@ -117,17 +123,29 @@ def _without(keys: Sequence[int], unwanted: Sequence[int]) -> list[int]:
     return [*filterfalse(set(unwanted).__contains__, keys)]
 
 
+def _calls_only_next(action: Term, instance: Instance) -> bool:
+    """Whether the exploration generates the same definitions.  Generating other actions could hide errors."""
+    system, definitions = instance.system, instance.own_definitions
+
+    def called(relation: Term) -> set[Symbol | Term]:
+        formulas = (a.formula for a in disjuncts(relation, definitions, system.place))
+        return {f.op if isinstance(f, Apply) and f.op in definitions else f for f in formulas}
+
+    steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
+    return len(steps) == 1 and called(steps[0]) <= called(system.next)
+
+
 class _GeneratedSteps:
     """The steps of ``<<A>>_v`` as changes of the key, kept under the cells that A reads."""
 
     def __init__(self, space: StateSpace, action: Term, bindings: Bindings) -> None:
         self._space, self._tree = space, space.forest.tree()
         self._action: GroundTerm | None = None
-        """None unless the action has that form, and v consists of variables."""
+        """None unless the action has that form, Next calls the actions in A, and v consists of variables."""
         if is_builtin(action, "<<>>_") and space.instance.is_trackable(action):
             parts = set(components(action.args[1], space.instance.own_definitions))
             variables = [v for v in space.instance.system.variables if ref(v) in parts]
-            if len(variables) == len(parts):
+            if len(variables) == len(parts) and _calls_only_next(action.args[0], space.instance):
                 self._action, self._subscript = (action.args[0], bindings), space.projection(variables)
         self._code: GroundCode | None = None
 

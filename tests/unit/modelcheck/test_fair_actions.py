@@ -1,0 +1,43 @@
+"""The shortcuts for fair actions apply only to parts of Next."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+
+def check(folder: Path, body: str, settings: str = "") -> int:
+    (folder / "M.tla").write_text(f"---- MODULE M ----\nEXTENDS Integers, TLC\n{body}\n====\n")
+    (folder / "M.cfg").write_text(f"SPECIFICATION Spec PROPERTY P CHECK_DEADLOCK FALSE {settings}")
+    return run(["check", str(folder / "M.tla"), "--jobs", "1"])
+
+
+@pytest.mark.parametrize("fair", ["WF_x(Go(2))", r"WF_x(x >= 0 /\ Go(2))", r"\A n \in {1, 2} : WF_x(Go(n))"])
+def test_fairness_with_other_arguments_may_leave_no_behaviour(tmp_path: Path, fair: str) -> None:
+    body = rf"""VARIABLE x
+Go(n) == x' = x + n
+Spec == x = 0 /\ [][\E n \in {{1}} : Go(n)]_x /\ {fair}
+P == <>(x = -7)
+Small == x < 5"""
+    assert check(tmp_path, body, "CONSTRAINT Small") == 11
+
+
+def test_a_state_without_a_fair_continuation_is_no_violation(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Go(a, b) == x = a /\ x' = b
+Spec == x = 0 /\ [][Go(0, 1) \/ Go(0, 2)]_x /\ WF_x(x # 5 /\ Go(1, 3))
+P == ~<>(x = 1)"""
+    assert check(tmp_path, body) == 0
+
+
+@pytest.mark.parametrize("faulty", [r"""Assert(y' # 3, "bad") /\ y' = 7""", '''y' = "a"'''])
+def test_an_action_of_a_property_is_evaluated_on_late_steps(tmp_path: Path, faulty: str) -> None:
+    body = rf"""VARIABLES x, y
+v == <<x, y>>
+Up == x < 900 /\ x' = x + 1 /\ y' = y
+Spec == x = 0 /\ y = 0 /\ [][Up \/ (y' \in 0..4 /\ x' = x)]_v /\ WF_v(Up)
+P == ~[]<><<x = 900 /\ x' = x /\ {faulty}>>_v"""
+    assert check(tmp_path, body) == 11

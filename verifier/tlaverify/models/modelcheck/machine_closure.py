@@ -1,0 +1,48 @@
+"""Recognise fairness conditions whose actions are parts of Next.
+
+Source: L. Lamport, "Specifying Systems", section 8.9.2.
+"""
+
+from __future__ import annotations
+
+from tlaverify.kernel.binders import exists, open_bind
+from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, is_builtin, is_builtin_of
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.systems.actions import disjuncts
+from tlaverify.models.systems.system import Action
+from tlaverify.models.systems.unfold import unfold_head
+
+
+def looks_machine_closed(instance: Instance) -> bool:
+    """Whether all temporal conjuncts are WF and SF of actions that Next lists with the same arguments."""
+    system, definitions = instance.system, instance.own_definitions
+    listed = {_closed_form(action, ()) for action in disjuncts(system.next, definitions, system.place)}
+
+    def is_listed(action: Term, around: tuple[Bound, ...]) -> bool:
+        return all(_closed_form(a, around) in listed for a in disjuncts(action, definitions, system.place))
+
+    def is_closed(formula: Term, around: tuple[Bound, ...]) -> bool:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind):
+            bounds, body = open_bind(inner)
+            return inner.binder is Binder.FORALL and is_closed(body, (*around, *bounds))
+        if is_builtin(inner, "/\\"):
+            return all(is_closed(part, around) for part in inner.args)
+        if not is_builtin_of(inner, ("WF_", "SF_")):
+            return False
+        # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
+        steps = [part for part in conjuncts(inner.args[1]) if mentions_next(part, definitions)]
+        return is_listed(inner.args[1], around) or (len(steps) == 1 and is_listed(steps[0], around))
+
+    return all(is_closed(formula, ()) for formula in system.fairness)
+
+
+def _closed_form(action: Action, around: tuple[Bound, ...]) -> Term:
+    """The action for some value of its parameters, and of those variables around it that it uses."""
+    term = action.closed
+    for bound in reversed(around):
+        if bound.symbol in term.free:
+            term = exists([bound], term)
+    return canonical(term)
