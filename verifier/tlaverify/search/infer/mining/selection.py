@@ -180,8 +180,8 @@ class FactSelection:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
         if self._strengthen(target, action):
             return True
-        if target == self._goal:
-            return False
+        if target == self._goal:  # it cannot be dropped, so it is worth more tries
+            return any(self._strengthen(target, action, repeat) for repeat in (True, False, True))
         # The goal may exclude all spliced counterexamples, but not those with values that no walk has.
         self._assumed = []
         try:
@@ -198,10 +198,10 @@ class FactSelection:
         confirmed = splicer.counterexamples(target, states, action)
         return bool(confirmed) and self._exclude(target, action, confirmed)
 
-    def _strengthen(self, target: Term, action: int | None) -> bool:
+    def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
         for number in splicer.actions_on(target) if action is None else [action]:
-            splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES)
+            splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES, repeat=repeat)
             states = splicer.satisfying(self._invariant)
             for undefined in (False, True):
                 found = splicer.counterexamples(target, states, number, undefined)
