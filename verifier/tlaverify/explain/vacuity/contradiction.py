@@ -21,12 +21,13 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.outline import step_names
 from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.schedule.options import Options
@@ -64,16 +65,19 @@ def context_of_theorem(
     rests = tuple(dict.fromkeys(r for o in usable for r in o.rests_on))
     whole = replace(usable[0], declared=declared, visible=visible, rests_on=rests)
     # Earlier theorems ``Spec => P`` take most of the time.  They can only matter if something implies Spec.
-    others = [h for h in facts if h.name in assumed or h.statement in own or not _is_about_specification(h)]
+    others = [
+        h for h in facts if h.name in assumed or h.statement in own or not _is_about_specification(h, whole)
+    ]
     is_temporal = any(_is_temporal(h.statement, whole) for h in others)
     return _absurd(whole, tuple(facts if is_temporal else others), name)
 
 
-def _is_about_specification(fact: Hypothesis) -> bool:
-    premise = fact.statement.args[0] if is_builtin(fact.statement, "=>") else None
-    return (
-        isinstance(premise, Apply) and premise.op.kind is Kind.DEFINED and premise.op.level is Level.TEMPORAL
-    )
+def _is_about_specification(fact: Hypothesis, context: Obligation) -> bool:
+    """Whether the fact is an implication whose premise has a conjunct ``[][A]_v``."""
+    if not is_builtin(fact.statement, "=>"):
+        return False
+    parts = conjuncts(unfold_head(fact.statement.args[0], context.definitions))
+    return any(is_builtin(part, "[]") and is_builtin(part.args[0], "[]_") for part in parts)
 
 
 def _is_temporal(statement: Term | Sequent, context: Obligation) -> bool:

@@ -14,7 +14,6 @@ from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.prove import ConsoleObserver, options_of
 from tlaverify.frontends.cli.reply import asked_for
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.tree import should_fold
 from tlaverify.solvers.schedule.result import Result
 
 
@@ -69,7 +68,7 @@ class FullGateObserver(BriefGateObserver):
 
     def on_read(self, project: Project) -> None:
         self.warn(project.diagnostics)
-        self._proofs = ConsoleObserver(self._settings, self._console, should_fold(project.modules))
+        self._proofs = ConsoleObserver(self._settings, self._console, True)  # proved theorems are folded
 
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         return self._proofs.watch(batch)
