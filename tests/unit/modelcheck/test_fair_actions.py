@@ -33,11 +33,14 @@ P == ~<>(x = 1)"""
     assert check(tmp_path, body) == 0
 
 
-@pytest.mark.parametrize("faulty", [r"""Assert(y' # 3, "bad") /\ y' = 7""", '''y' = "a"'''])
+@pytest.mark.parametrize(
+    "faulty", [r"""Assert(y' # 3, "bad") /\ y' = 7 /\ x' = x""", r'''x' = x /\ y' = "a"''', 'Set("a")']
+)
 def test_an_action_of_a_property_is_evaluated_on_late_steps(tmp_path: Path, faulty: str) -> None:
     body = rf"""VARIABLES x, y
 v == <<x, y>>
 Up == x < 900 /\ x' = x + 1 /\ y' = y
-Spec == x = 0 /\ y = 0 /\ [][Up \/ (y' \in 0..4 /\ x' = x)]_v /\ WF_v(Up)
-P == ~[]<><<x = 900 /\ x' = x /\ {faulty}>>_v"""
+Set(n) == x' = x /\ y' = n
+Spec == x = 0 /\ y = 0 /\ [][Up \/ \E n \in 0..4 : Set(n)]_v /\ WF_v(Up)
+P == ~[]<><<x = 900 /\ {faulty}>>_v"""
     assert check(tmp_path, body) == 11

@@ -10,7 +10,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, ref
 from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, GroundTerm, compile_ground
 from tlaverify.models.modelcheck.space import StateSpace
@@ -93,10 +93,7 @@ class StepTests:
                 return test(wanted, key, following)
             if not changes:
                 return () if wanted else following
-            taken = [after for after in following if key ^ after in changes]
-            if len(taken) < len(changes):  # a step outside the graph may have values that cannot be compared
-                return test(wanted, key, following)
-            return taken if wanted else _without(following, taken)
+            return [after for after in following if (key ^ after in changes) is wanted]
 
         return select
 
@@ -126,13 +123,20 @@ def _without(keys: Sequence[int], unwanted: Sequence[int]) -> list[int]:
 def _calls_only_next(action: Term, instance: Instance) -> bool:
     """Whether the exploration generates the same definitions.  Generating other actions could hide errors."""
     system, definitions = instance.system, instance.own_definitions
-
-    def called(relation: Term) -> set[Symbol | Term]:
-        formulas = (a.formula for a in disjuncts(relation, definitions, system.place))
-        return {f.op if isinstance(f, Apply) and f.op in definitions else f for f in formulas}
-
+    own = (
+        part
+        for listed in disjuncts(system.next, definitions, system.place)
+        for part in conjuncts(listed.formula)
+    )
+    known = set(map(_name, own))
     steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
-    return len(steps) == 1 and called(steps[0]) <= called(system.next)
+    return len(steps) == 1 and all(
+        _name(a.formula) in known for a in disjuncts(steps[0], definitions, system.place)
+    )
+
+
+def _name(action: Term) -> Symbol | Term:
+    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
 
 
 class _GeneratedSteps:
@@ -168,6 +172,9 @@ class _GeneratedSteps:
             if len(rows) == _MAX_STEPS:
                 return None
             steps = state.changes(rows, range(len(space.layout.variables)))
+            # With other arguments than in Next, the action may have values that TLC cannot compare.
+            if steps and not {*steps} <= {change for _, change in space.transitions.steps(key)}:
+                return None
         except (*FAILURES, NotExplored, OutOfSteps, SyntaxError):
             return None
         changes = frozenset(change for change in steps if change & self._subscript.mask)
