@@ -73,6 +73,15 @@ def test_jobs_that_share_objects_alternate_only_at_checkpoints(shares: str, orde
     assert log == order
 
 
+def test_a_search_without_checkpoints_ends_although_another_waits_for_its_share() -> None:
+    log: list[str] = []
+    run_all(
+        ScheduledJob(finishing("long", 1.5 * BUDGET, log, checkpoints=False), "lemmas"),
+        ScheduledJob(finishing("quick", 1, log), "lemmas"),
+    )
+    assert "long" not in log
+
+
 def test_checkpoints_can_be_suspended() -> None:
     log: list[str] = []
 

@@ -107,6 +107,8 @@ class Scheduler:
         self._spent = 0
         self._turn_began = 0
         self._unblocking = False
+        self._overtime = 0
+        """The work of searches beyond their share, on their way to a checkpoint."""
 
     def add(self, job: ScheduledJob) -> None:
         self._jobs.append(_Coroutine(job, self, next(self._tickets)))
@@ -136,7 +138,7 @@ class Scheduler:
         """Whether the budget allows the job another turn."""
         if not coroutine.job.budgeted or self._spent < self._budget:
             return True
-        return coroutine.spent < _LEAST_SHARE * self._budget
+        return max(coroutine.spent, self._overtime) < _LEAST_SHARE * self._budget
 
     def _is_spent(self) -> bool:
         return self.searching and not any(self._is_entitled(c) for c in self._jobs if c.job.budgeted)
@@ -164,6 +166,8 @@ class Scheduler:
         chosen.switch()
         METER.alarm = inf
         used = METER.spent - self._turn_began
+        if not self._is_entitled(chosen):
+            self._overtime += used
         chosen.spent += used
         chosen.queued = next(self._tickets)
         if chosen.job.budgeted:

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
@@ -24,6 +25,10 @@ _LOOKED_AT: Final = 10
 """The number of uncovered states that are compared to find a close one."""
 _MAX_NODES: Final = 40_000
 """The largest number of nodes in one search tree."""
+
+
+class NoMoreCovers(Exception):
+    """Raised by a ``Refute`` that would refute all further sets."""
 
 
 def covers(
@@ -45,7 +50,8 @@ def covers(
     refute    finds more states that must be covered.
     """
     search = _SetCover(sample, row, elements, limit, refute)
-    search.cover(sample.all, (), frozenset(), allowed, most)
+    with suppress(NoMoreCovers):
+        search.cover(sample.all, (), frozenset(), allowed, most)
     return list(search.found)
 
 

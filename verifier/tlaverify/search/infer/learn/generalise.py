@@ -12,7 +12,7 @@ from typing import Any, Final
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
-from tlaverify.search.infer.learn.cover import Refute
+from tlaverify.search.infer.learn.cover import NoMoreCovers, Refute
 from tlaverify.search.infer.samples.sample import Sample, ones
 
 _MAX_VARIABLES: Final = 5
@@ -173,16 +173,16 @@ def _splits(lemma: Lemma) -> Iterable[Lemma]:
 def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int, limit: float = inf) -> Refute:
     """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses.
 
-    limit  after this many refutations, all further clauses count as refuted.
+    limit  after this many refutations, the search for covers ends.
     """
     known: list[int] = []
 
     def refute(chosen: tuple[int, ...]) -> int | None:
+        if len(known) >= limit:
+            raise NoMoreCovers
         charge(Operation.LEARNER_NODE, len(known) // 50)
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
-        if alike is None and len(known) >= limit:
-            return usable
         if alike is None:
             elements = frozenset().union(*(sample.named[bit] for bit in chosen))
             others = (bit for bit in ones(usable) if sample.named[bit] <= elements)
