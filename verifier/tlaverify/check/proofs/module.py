@@ -35,7 +35,9 @@ class ModuleUnit:
         body = [f"{head} {self.statement}"]
         if not self.keyword or "\n" in self.statement or len(body[0]) > WIDTH:
             body = [head, *(f"  {line}" for line in wrapped(self.statement, WIDTH - 2))]
-        comment = (rf"\* {line}" for line in wrap(self.comment, WIDTH - 3))
+        comment = (
+            rf"\* {line}" for sentence in self.comment.split("\n") for line in wrap(sentence, WIDTH - 3)
+        )
         return "\n".join([*comment, *body, *([] if self.proof is None else lines(self.proof))])
 
 

@@ -150,6 +150,11 @@ class Workbench:
             proved[index] = result.proved
         return proved
 
+    def attempts(self, obligations: Sequence[Obligation], effort: float) -> list[Result]:
+        """The results of the first passes with this share of their budget."""
+        self.status("shortening the proof")
+        return self._checker.check(obligations, replace(self._quick, budget=effort * self._quick.budget))
+
     def result(self, obligation: Obligation) -> Result:
         """The obligation's result with the whole portfolio."""
         (result,) = self._checker.check([obligation], self._full)

@@ -8,15 +8,17 @@ The result is equivalent only if the compared values are numbers of the right se
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.kernel.binders import bind, open_bind
-from tlaverify.kernel.rewrite import conjuncts, map_children, substitute
+from tlaverify.kernel.binders import bind, fresh, open_bind
+from tlaverify.kernel.rewrite import conjuncts, map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
+    Kind,
     Num,
     Str,
     Term,
@@ -34,26 +36,120 @@ NUMBERS: Final = ("Nat", "Int")
 _TRUE: Final = builtin("TRUE")
 
 
-def simplified(lemma: Term) -> Term:
+def simplified(lemma: Term, types: Sequence[Term] = (), fewer_variables: bool = True) -> Term:
+    """``types`` are the formulas of the type invariant, with the definitions that it uses."""
     lemma = _without_true(lemma)
     if is_builtin(lemma, "/\\"):
-        return conjunction([simplified(part) for part in lemma.args])
-    is_universal = isinstance(lemma, Bind) and lemma.binder is Binder.FORALL
-    bounds, body = open_bind(lemma) if is_universal and isinstance(lemma, Bind) else ((), lemma)
-    given, shown = _sides(body)
-    given = without_implied(given)
-    for bound in bounds:
-        if (value := _decisive_value(bound, given, shown)) is not None:
-            given, shown = ([substitute(t, {bound.symbol: value}) for t in side] for side in (given, shown))
+        return conjunction([simplified(part, types, fewer_variables) for part in lemma.args])
+    bounds, given, shown = clause_of(lemma)
+    given, shown = [*map(_positive, without_implied(given))], [*map(_positive, shown)]
+    if fewer_variables:
+        bounds, given = _over_records(bounds, given)
+    for bound in tuple(bounds) if fewer_variables else ():
+        symbol = bound.symbol
+        is_in_domain = any(b.domain and symbol in b.domain.free for b in bounds)
+        if not is_in_domain and (value := _decisive_value(bound, given, shown)) is not None:
+            given, shown = ([substitute(t, {symbol: value}) for t in side] for side in (given, shown))
             given = [t for t in given if not (is_builtin_of(t, ("=", "<=")) and t.args[0] == t.args[1])]
-            bounds = tuple(b for b in bounds if b is not bound)
-    if given and not shown:
-        last = next((t for t in given if is_builtin_of(t, ORDERS)), given[-1])
-        given, shown = [t for t in given if t is not last], [opposite(last)]
+            bounds.remove(bound)
+    given, shown = _with_conditions_first(_with_equations(given), shown)
+    given, shown = ([_with_other_label(t, types) for t in side] for side in (given, shown))
     body = builtin("=>", conjunction(given), disjunction(shown)) if given else disjunction(shown)
-    domains = [bound.domain for bound in bounds]
-    bounds = tuple(sorted(bounds, key=lambda bound: domains.index(bound.domain)))
-    return bind(Binder.FORALL, bounds, body) if bounds else body
+    return _quantified(bounds, body)
+
+
+def _quantified(bounds: list[Bound], body: Term) -> Term:
+    """Use as few quantifiers as the domains allow, and put the variables of one domain side by side."""
+    if not bounds:
+        return body
+    symbols, domains = {bound.symbol for bound in bounds}, [bound.domain for bound in bounds]
+    inner = [bound for bound in bounds if bound.domain and bound.domain.free & symbols]
+    outer = sorted((b for b in bounds if b not in inner), key=lambda bound: domains.index(bound.domain))
+    return bind(Binder.FORALL, outer, _quantified(inner, body))
+
+
+def clause_of(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:
+    """The variables of the leading quantifiers, the premises, and the formulas one of which they imply."""
+    bounds: list[Bound] = []
+    while isinstance(lemma, Bind) and lemma.binder is Binder.FORALL:
+        own, lemma = open_bind(lemma)
+        bounds += own
+    return bounds, *_sides(lemma)
+
+
+def _positive(formula: Term) -> Term:
+    r"""Move negations inwards: ``\E q : b <= a`` for ``~\A q : a < b``."""
+    if is_builtin(formula, "~"):
+        inner = formula.args[0]
+        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+            bounds, body = open_bind(inner)
+            return bind(Binder.EXISTS, bounds, _positive(negation(body)))
+        return opposite(inner)
+    is_compound = isinstance(formula, Bind) or is_builtin_of(formula, ("/\\", "\\/"))
+    return map_children(formula, _positive) if is_compound else formula
+
+
+def _over_records(bounds: list[Bound], given: list[Term]) -> tuple[list[Bound], list[Term]]:
+    r"""Replace each premise ``[from |-> c] \in sent`` by a variable ``m \in sent`` with ``m.from = c``."""
+    tests = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[0], "REC") and t.args[0].free]
+    bounds, given = [*bounds], [t for t in given if t not in tests]
+    for number, test in enumerate(tests, 1):
+        (record, whole), element = test.args, fresh(f"m{number}" if len(tests) > 1 else "m")
+        assert isinstance(record, Apply)
+        bounds.append(Bound(element, whole))
+        fields = zip(record.args[::2], record.args[1::2], strict=True)
+        given += (builtin("=", builtin("APPLY", ref(element), name), value) for name, value in fields)
+    return bounds, given
+
+
+def _with_conditions_first(given: list[Term], shown: list[Term]) -> tuple[list[Term], list[Term]]:
+    """Tests such as ``pc[p] = "cs"`` read best as premises, and a relation between values as the result."""
+    relations = [t for t in given if is_builtin_of(t, ("=", *ORDERS)) and not _is_test(t) and _is_of_state(t)]
+    tests = [t for t in shown if _is_test(t)]
+    is_backwards = bool(given) and any(map(_has_label, tests)) and not any(map(_has_label, given))
+    if relations or is_backwards or len(tests) < len(shown):
+        given, shown = [*map(opposite, tests), *given], [t for t in shown if t not in tests]
+    if given and not shown:
+        last = next((t for t in relations if is_builtin_of(t, ORDERS)), (relations or given)[-1])
+        given, shown = [t for t in given if t is not last], [_positive(negation(last))]
+    return given, shown
+
+
+def _with_equations(given: list[Term]) -> list[Term]:
+    """The premises with ``a = b`` in place of ``a <= b`` and ``b <= a``."""
+    out: list[Term] = []
+    for term in given:
+        if is_builtin(term, "<=") and (converse := builtin("<=", *reversed(term.args))) in out:
+            out[out.index(converse)] = builtin("=", *converse.args)
+        else:
+            out.append(term)
+    return out
+
+
+def _with_other_label(formula: Term, types: Sequence[Term]) -> Term:
+    """``x = "busy"`` for ``x # "idle"``, if the types only have "idle" in the set of these two."""
+    test = negation(formula)
+    if not is_builtin(test, "=") or not isinstance(label := test.args[1], Str):
+        return formula
+    sets = (t for whole in types for t in subterms(whole) if is_builtin(t, "{}") and label in t.args)
+    others = {value for labels in sets for value in labels.args} - {label}
+    return builtin("=", test.args[0], *others) if len(others) == 1 else formula
+
+
+def _has_label(formula: Term) -> bool:
+    tests = (t for t in subterms(formula) if is_builtin_of(t, ("=", "{}", "REC")))
+    return any(isinstance(value, Str) for test in tests for value in test.args)
+
+
+def _is_test(formula: Term) -> bool:
+    """Whether the formula compares a value with a literal."""
+    sides = formula.args if is_builtin_of(formula, ("=", *ORDERS)) else ()
+    return any(isinstance(s, Num | Str) or s in (builtin("<<>>"), builtin("{}")) for s in sides)
+
+
+def _is_of_state(relation: Apply) -> bool:
+    """Whether no side is just a constant or a bound variable."""
+    return not any(isinstance(s, Apply) and s.op.kind in (Kind.BOUND, Kind.CONSTANT) for s in relation.args)
 
 
 def without_implied(parts: list[Term]) -> list[Term]:
@@ -113,5 +209,6 @@ def _without_true(term: Term) -> Term:
     if term.op.name == "/\\":
         return conjunction([part for part in dict.fromkeys(parts) if part != _TRUE])
     if term.op.name == "\\/":
+        parts = [one for part in parts for one in (part.args if is_builtin(part, "\\/") else (part,))]
         return _TRUE if _TRUE in parts else disjunction([*dict.fromkeys(parts)])
     return parts[1] if _TRUE in parts else builtin("=>", *parts)

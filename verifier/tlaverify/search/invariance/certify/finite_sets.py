@@ -22,6 +22,7 @@ _OTHER_FACTS: Final = (
     ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType"),
 )
 """A step that counts a set in the state cites FIRST_FACTS. If it fails, it tries each of these groups."""
+COUNTING_FACTS: Final = frozenset(FIRST_FACTS).union(*_OTHER_FACTS)
 
 
 def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:

@@ -37,7 +37,12 @@ INSTANCES: Final = {"NaturalsInduction": "NatRules", "FiniteSetTheorems": "SetRu
 """The preferred names of the instances of library modules. EXTENDS could clash with the user's names."""
 _MAX_CHAIN: Final = 3
 """A step sums up this many earlier ones, because the cost of PTL is exponential in their number."""
-_REASONS: Final[dict[type, str]] = {Helpful: Comment.BY_FAIRNESS, Monotone: Comment.BY_MONOTONY}
+
+
+def _reason(component: Component) -> str:
+    if isinstance(component, Helpful):
+        return Comment.BY_STABILITY if component.fair.taken == FALSE else Comment.BY_FAIRNESS
+    return Comment.BY_MONOTONY if isinstance(component, Monotone) else Comment.BY_INDUCTION
 
 
 class LivenessProof:
@@ -150,7 +155,7 @@ class LivenessProof:
                 cited.append(steps.add(claim, self._later(steps, k)))
             else:
                 claim = f"ASSUME {', '.join(self._stage(k))} PROVE {claim}" if self._stage(k) else claim
-                reason = _REASONS.get(type(self._ranking.components[k - self._first]), Comment.BY_INDUCTION)
+                reason = _reason(self._ranking.components[k - self._first])
                 cited.append(steps.add(claim, self._component(steps, k), reason))
             if len(cited) >= _MAX_CHAIN and k < last:
                 stage = " /\\ ".join(self._stage(k + 1))

@@ -124,7 +124,11 @@ class _Builder:
         quantified = list(quantified_conjuncts(w, formula, f"{self._title}For"))
         if len(parts) == 1 and not w.has_quantifiers(formula):
             yield ModuleUnit(
-                "THEOREM", w.name("Holds"), statement, self._part(parts[0], temporal), sketch(parts[0])
+                "THEOREM",
+                w.name("Holds"),
+                statement,
+                self._part(parts[0], temporal),
+                sketch(self._title, parts[0]),
             )
             return
         lemmas: dict[Quantified | None, list[str]] = {}
@@ -137,7 +141,7 @@ class _Builder:
                 yield from () if home in lemmas else (home.definition,)
             lemmas.setdefault(home, []).append(name)
             stated = w.each(part.bounds, f"{w.specification} => {claim}")
-            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold), sketch(reduced))
+            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold), sketch(self._title, reduced))
         steps, cited = StepList(), lemmas.get(None, [])
         named = [q for q in quantified if q in lemmas]
         for one in named:

@@ -9,7 +9,7 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Level, Term
-from tlaverify.search.infer.clauses.nouns import camel
+from tlaverify.search.infer.clauses.nouns import camel, first_words
 from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
 from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
 from tlaverify.search.properties.reduction import Reduced
@@ -32,11 +32,27 @@ def subject_of(term: Term) -> str:
     return next((camel(s.name) for s in (*actions, *(s for s in symbols if s.kind is Kind.VARIABLE))), "")
 
 
-def sketch(part: Reduced) -> str:
-    """A comment for the proof of a liveness part; empty for other parts."""
-    components = part.ranking.components if part.ranking else ()
-    actions = dict.fromkeys(subject_of(c.fair.taken) for c in components if isinstance(c, Helpful))
-    return Comment.SKETCH.format(names) if (names := ", ".join(filter(None, actions))) else ""
+def sketch(title: str, part: Reduced) -> str:
+    """The argument of a liveness part, with a line for each component; empty for other parts."""
+    lines = [*map(_sketch_line, part.ranking.components)] if part.ranking else []
+    if not any(lines):
+        return ""
+    return "\n".join([Comment.SKETCH.format(title), *dict.fromkeys(filter(None, lines)), Comment.SKETCH_END])
+
+
+def _sketch_line(component: Component) -> str:
+    if isinstance(component, Helpful):
+        action = subject_of(component.fair.taken)
+        return action and Comment.SKETCH_FAIR.format(action, "strong" if component.fair.strong else "weak")
+    forms = {Position: Comment.SKETCH_POSITION, Monotone: Comment.SKETCH_MONOTONE}
+    return forms.get(type(component), Comment.SKETCH_RANK).format(_measured(component))
+
+
+def _measured(component: Component) -> str:
+    """The first variables or state functions of which the component speaks."""
+    symbols = symbols_in(component.queue if isinstance(component, Position) else component.conclusion)
+    named = (s for s in symbols if s.kind in (Kind.VARIABLE, Kind.DEFINED) and s.level is Level.STATE)
+    return ", ".join(first_words((s.name for s in named), 3)) or "constants"
 
 
 def fact_title(component: Component) -> str:
@@ -75,12 +91,12 @@ def _step_notes(title: str, part: Reduced) -> Iterator[tuple[str, str]]:
         if part.ranking.kept:
             yield "StaysPending", Comment.KEPT.format(title)
         for component in part.ranking.components:
-            comment = Comment.RANK.format(title)
             if isinstance(component, Helpful):
                 action = subject_of(component.fair.taken)
                 comment = Comment.HELPFUL.format(action) if action else Comment.KEPT.format(title)
-            elif isinstance(component, Position):
-                comment = Comment.POSITION.format(title, subject_of(component.queue))
+            else:
+                forms = {Position: Comment.POSITION, Monotone: Comment.MONOTONE}
+                comment = forms.get(type(component), Comment.RANK).format(title, _measured(component))
             yield _titles(component)[0], comment
     elif part.mapped:
         yield from (

@@ -12,6 +12,7 @@ from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Term, builtin, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -25,6 +26,7 @@ from tlaverify.search.invariance.certify.check import Checked, ProofChecker
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.proof.module import build_abbreviated_proof
+from tlaverify.search.repair.polish.nesting import nested, with_quantifiers_in_line
 from tlaverify.search.repair.workbench import Workbench
 
 
@@ -90,7 +92,8 @@ class ProofOfCheck:
         return {unit.identifier: unit for unit in source.units}
 
     def text(self, formula: Term, width: int = WIDTH - 4) -> str:
-        return show(formula, width, names=NamesAt(self.checked.plan.problem.system.module.scope))
+        names = NamesAt(self.checked.plan.problem.system.module.scope)
+        return with_quantifiers_in_line(show(formula, width, names=names))
 
     def steps(self, theorem: str) -> dict[str, DraftStep]:
         """The steps of the initiation or the consecution by what they prove; "" for the stuttering step."""
@@ -98,6 +101,16 @@ class ProofOfCheck:
         assert isinstance(proof, StepsProof)
         keys = ((checked.keys.get(f"{checked.name}!{theorem}!<1>{s.label}"), s) for s in proof.steps)
         return {key.conjunct: step for key, step in keys if key is not None}
+
+    def constant_facts(self) -> Iterator[tuple[str, Term]]:
+        """The named assumptions, and the proof's theorems about families of sets such as quorums."""
+        assert self.checked.module.program is not None
+        module = self.checked.module.program.main
+        stated = [(a.name, a.statement) for a in module.assumes if a.name in self.builder.assumed]
+        stated += ((t.id, t.statement) for t in module.theorems if t.id in self.builder.assumed)
+        yield from ((name, formula) for name, formula in stated if isinstance(formula, Term))
+        for facts in self.checked.plan.families.values():
+            yield from ((name, formula) for name, formula in facts.items() if name in self.units)
 
     def reasons(self) -> Iterator[tuple[str, str, str]]:
         """A lemma, a conjunct, and an action that breaks the conjunct without the lemma."""
@@ -121,11 +134,16 @@ def simpler_lemmas(bench: Workbench, proofs: Iterable[ProofOfCheck]) -> dict[Ter
     for proof in (p for p in proofs if p.builder.whole in p.units):
         builder, invariant, source = proof.builder, proof.checked.plan.invariant, proof.checked.source
         claimed = None if proof.attempt.temporal else invariant.goal
+        types = [*reached([invariant.types.formula], proof.checked.plan.problem.system.definitions)]
         pairs, claims = [], []
         for lemma in (
             c for c in invariant.conjuncts if not c.defined and c not in (invariant.types, claimed)
         ):
-            if lemma.formula not in found and (new := simplified(lemma.formula)) != lemma.formula:
+            if lemma.formula in found:
+                continue
+            found[lemma.formula] = nested(lemma.formula)
+            forms = (nested(simplified(lemma.formula, types, fewer)) for fewer in (False, True))
+            for new in (f for f in dict.fromkeys(forms) if f != found[lemma.formula]):  # the last one wins
                 # Solvers often miss the number for which the old lemma implies the new one.
                 counts = any(is_builtin_of(t, NUMBERS) for t in subterms(lemma.formula))
                 same = proof.text(builtin("=>" if counts else "<=>", new, lemma.formula), ONE_LINE)
@@ -135,7 +153,8 @@ def simpler_lemmas(bench: Workbench, proofs: Iterable[ProofOfCheck]) -> dict[Ter
         first = proof.units[builder.initiation]
         context = replace(source, units=source.units[: source.units.index(first)])
         for (old, new), proved in zip(pairs, provable(bench, context, claims), strict=True):
-            found[old] = new if proved else old
+            if proved:
+                found[old] = new
     return found
 
 

@@ -5,12 +5,21 @@ Until the text is written, the label of a step is the name of the conjunct that 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof, leaves
+from tlaverify.check.proofs.draft import (
+    OBVIOUS,
+    ByProof,
+    Draft,
+    DraftStep,
+    StepsProof,
+    leaves,
+    level_below,
+    replaced,
+)
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_proof, renamed_step
 
@@ -42,6 +51,28 @@ def without_premises(step: DraftStep, gone: Collection[str]) -> DraftStep:
     elif proof is not None:
         proof = renamed_proof(proof, {cited: "" for name in gone for cited in (name, f"<1>{name}")})
     return replace(with_premises(step, kept), proof=proof)
+
+
+def shortened(
+    step: DraftStep, at: str, proofs: Mapping[str, Draft], idle: Mapping[str, Set[str]]
+) -> DraftStep:
+    """The step with the id ``at``, with new proofs and without idle premises.  Both are given by step ids."""
+    premises, gone = premises_of(step), idle.get(at, frozenset())
+    proof = step.proof and replaced(step.proof, proofs, at)
+    if isinstance(proof, StepsProof) and has_plain_cases(step):
+        *old, qed = proof.steps
+        new = [shortened(case, f"{at}!<{level_below(at)}>{case.label}", proofs, idle) for case in old]
+        proof, used = StepsProof((*new, qed)), {p for case in new for p in premises_of(case)}
+        used.update(citations(qed).definitions)
+        gone = {p for p in premises if p.rstrip("'").isidentifier()} - used
+    return replace(with_premises(step, (p for p in premises if p not in gone)), proof=proof)
+
+
+def has_plain_cases(step: DraftStep) -> bool:
+    """Whether the proof is a leaf, or has only cases with the same conclusion, unlike those of a search."""
+    cases = step.proof.steps[:-1] if isinstance(step.proof, StepsProof) else ()
+    conclusion = f" => {step.statement.rpartition(' => ')[2]}"
+    return all(case.statement.endswith(conclusion) and has_plain_cases(case) for case in cases)
 
 
 def citations(step: DraftStep) -> ByProof:
@@ -118,6 +149,12 @@ class SharedInvariant:
         names = {weak: strong, f"<1>{weak}": f"<1>{strong}"}
         for steps in (self.initially, self.preserved, self.implied):
             steps.update({n: without_premises(renamed_step(step, names), ()) for n, step in steps.items()})
+
+    def assume_cited_conjuncts(self) -> None:
+        """Assume ``TypeOK'`` instead of citing its step, which would give the solver Next a second time."""
+        for name, step in self.preserved.items():
+            if has_plain_cases(step):
+                self.preserved[name] = self_contained(step, cited_conjuncts(step))
 
     def units(self) -> Iterator[ModuleUnit]:
         cited = {

@@ -6,12 +6,12 @@ a definition of the user's, disappears. So does everything that no final theorem
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence, Set
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import (
     numbered,
@@ -21,8 +21,8 @@ from tlaverify.check.proofs.rename import (
     renamed_unit,
     words_in,
 )
-from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
+from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.term import Apply, Kind, Term, conjunction, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.plan import THEOREMS
@@ -36,8 +36,11 @@ from tlaverify.search.repair.polish.invariant import (
     cited_conjuncts,
     premises_of,
     self_contained,
+    shortened,
     without_premises,
 )
+from tlaverify.search.repair.polish.nesting import nested
+from tlaverify.search.repair.polish.titles import lemma_titles
 
 
 class JoinedProofs:
@@ -63,14 +66,71 @@ class JoinedProofs:
         self._by_content: Final[dict[Hashable, str]] = {}
         self._step_lemmas: Final[dict[str, tuple[SharedInvariant, list[str], DraftStep]]] = {}
         self._replaced: Final[dict[str, str]] = {}
+        self._facts: Final[dict[str, tuple[ProofOfCheck, Term]]] = {}
+        self._corollaries: Final[dict[str, str]] = {}
+        self._declared: Final[set[str]] = set()
         self._taken: Final[set[str]] = set()
         for proof in proofs:
             program = proof.checked.module.program
             assert program is not None
             words = (w for unit in proof.units.values() for w in _words(unit))
+            self._declared.update(program.main.scope.names)
             self._taken.update({*program.main.scope.names, *words} - proof.units.keys())
         for proof in proofs:
             self._add(proof)
+
+    @property
+    def conjuncts(self) -> set[str]:
+        return {name for invariant in self.invariants.values() for name in invariant.preserved}
+
+    def is_background(self, fact: str) -> bool:
+        """Whether the fact is an assumption or a theorem that precedes the invariants."""
+        is_inductive = any(fact in (i.initiation, i.consecution) for i in self.invariants.values())
+        return fact.isidentifier() and fact not in self.below and not is_inductive
+
+    def shorten(self, proofs: Mapping[str, ByProof], idle: Mapping[str, Set[str]]) -> None:
+        """Take over proofs and remove premises, by the ids of their steps in the module without numbers."""
+        module = self._proofs[0].checked.name
+
+        def shorter(step: DraftStep, theorem: str) -> DraftStep:
+            return shortened(step, f"{module}!{theorem}!<1>{step.label}", proofs, idle)
+
+        for one in self.invariants.values():
+            one.initially = {n: shorter(step, one.initiation) for n, step in one.initially.items()}
+            one.preserved = {n: shorter(step, one.consecution) for n, step in one.preserved.items()}
+            one.stuttering = proofs.get(f"{module}!{one.consecution}!<1>{STUTTERING}", one.stuttering)
+        for name, (one, actions, stutters) in self._step_lemmas.items():
+            one.implied |= {action: shorter(one.implied[action], name) for action in actions}
+            self._step_lemmas[name] = one, actions, shorter(stutters, name)
+        for name, unit in self.below.items():
+            self.below[name] = replace(
+                unit, proof=unit.proof and replaced(unit.proof, proofs, f"{module}!{name}")
+            )
+
+    def is_added(self, fact: str) -> bool:
+        """Whether the fact is an assumption that the specification does not have."""
+        return fact in self.above and self.above[fact].keyword == "ASSUME"
+
+    def drop_repeated_assumptions(self) -> None:
+        """Instead of an added assumption, cite the user's assumption or the lemma that says the same."""
+        facts = {name: formula for name, (_, formula) in self._facts.items()}
+        known = {
+            canonical(p): n for n, f in facts.items() if not self.is_added(n) for p in (f, *conjuncts(f))
+        }
+        for name in filter(self.is_added, facts):
+            if twin := known.get(canonical(facts[name])):
+                self._replaced[name] = twin
+
+    def nest_facts(self) -> None:
+        """Nest the quantifiers of the facts about constants.  An ASSUME stays, and gets a corollary."""
+        for name, (proof, formula) in self._facts.items():
+            parts = [nested(part) for part in conjuncts(formula) if nested(part) != part]
+            if parts and name in self.above and self.above[name].keyword == "LEMMA":
+                self.above[name] = replace(self.above[name], statement=proof.text(nested(formula)))
+            elif parts:
+                own = self._corollaries[name] = self.new_name(f"{name}Nested")
+                text, comment = proof.text(conjunction(parts)), Comment.NESTED.format(name)
+                self.above[own] = ModuleUnit("LEMMA", own, text, ByProof((name,)), comment)
 
     def drop(self, invariant: SharedInvariant, lemma: str) -> None:
         """Remove a conjunct that no other step assumes."""
@@ -90,23 +150,41 @@ class JoinedProofs:
         """The module with just what the steps about conjuncts may cite."""
         return self._module([*self.above.values(), *(u for u in self.below.values() if u.title)])
 
-    def module(self) -> ProofModule:
+    def module(self, with_numbers: bool = True) -> ProofModule:
         middle = (unit for invariant in self.invariants.values() for unit in invariant.units())
         below = (self._with_steps(unit) for unit in self.below.values())
         used, kept = set(self.theorems), list[ModuleUnit]()
         for unit in reversed((*self.above.values(), *middle, *below)):
             if unit.identifier in used:
-                proof = unit.proof and numbered(renamed_proof(unit.proof, self._replaced))
-                kept.insert(0, replace(unit, proof=proof))
+                proof = unit.proof and renamed_proof(unit.proof, self._replaced)
+                if proof and unit.identifier not in self.above:
+                    proof = self._with_corollaries(proof)
+                kept.insert(0, replace(unit, proof=numbered(proof) if proof and with_numbers else proof))
                 used.update(_words(kept[0]))
         return self._module(kept)
 
+    def _with_corollaries(self, proof: Draft) -> Draft:
+        longer = {
+            step: replace(leaf, facts=(*leaf.facts, *filter(None, map(self._corollaries.get, leaf.facts))))
+            for step, leaf in leaves(proof, "")
+            if isinstance(leaf, ByProof)
+        }
+        return replaced(proof, longer, "")
+
     def _module(self, units: list[ModuleUnit]) -> ProofModule:
         extends = dict.fromkeys(name for proof in self._proofs for name in proof.checked.source.extends)
-        units.sort(key=lambda unit: (not unit.statement.startswith("INSTANCE "), unit.keyword != "ASSUME"))
+        units.sort(key=lambda unit: unit.keyword != "ASSUME")
+        # tlapm spends time on an instance in each later obligation, so it stands right before its first use.
+        for instance in [unit for unit in units if unit.statement.startswith("INSTANCE ")]:
+            units.remove(instance)
+            units.insert(next((i for i, u in enumerate(units) if instance.name in _words(u)), 0), instance)
         return ProofModule(self._proofs[0].checked.name, tuple(extends), tuple(units))
 
-    def _new_name(self, preferred: str) -> str:
+    def bound_name(self, preferred: str) -> str:
+        """A name for a bound variable."""
+        return unused_name(preferred, {*self._declared, *self.above, *self.below})
+
+    def new_name(self, preferred: str) -> str:
         self._taken.add(name := unused_name(preferred, self._taken))
         return name
 
@@ -123,7 +201,8 @@ class JoinedProofs:
             elif unit.name not in (builder.whole, builder.initiation):
                 own = names if builder.initiation in _words(unit) else names | for_steps
                 names[unit.identifier] = self._unit(unit, own, self.below if unit.title else place)
-        self.theorems.append(name := self._new_name(proof.theorem))
+        self._facts.update({names.get(n, n): (proof, formula) for n, formula in proof.constant_facts()})
+        self.theorems.append(name := self.new_name(proof.theorem))
         self.below[name] = replace(renamed_unit(last, names | for_steps), name=name)
 
     def _unit(self, unit: ModuleUnit, names: Mapping[str, str], place: dict[str, ModuleUnit]) -> str:
@@ -134,7 +213,7 @@ class JoinedProofs:
         )
         content = (keyword, parameters, renamed_text(unit.statement, names))
         if content not in self._by_content:
-            name = self._by_content[content] = self._new_name(unit.title or unit.identifier)
+            name = self._by_content[content] = self.new_name(unit.title or unit.identifier)
             new = replace(renamed_unit(unit, names), keyword=keyword, name=name + parameters)
             (self.above if keyword == "ASSUME" else place)[name] = new
         return self._by_content[content]
@@ -153,8 +232,13 @@ class JoinedProofs:
             return text
         if (content := canonical(formula)) not in self._by_content:
             title = f"{proof.theorem.removesuffix('Holds')}Inv" if is_goal else unit.name
-            name = self._by_content[content] = self._new_name(title)
-            self.above[name] = replace(unit, name=name, statement=text)
+            if not is_goal and unit.name != invariant.types.name:
+                title = next((n for n in lemma_titles(formula) if n not in self._taken), title)
+            name = self._by_content[content] = self.new_name(title)
+            comment = unit.comment
+            if is_goal and not comment:
+                comment = Comment.RESTATED.format(proof.theorem.removesuffix("Holds"))
+            self.above[name] = replace(unit, name=name, statement=text, comment=comment)
         return self._by_content[content]
 
     def _invariant(self, proof: ProofOfCheck) -> SharedInvariant:
@@ -167,7 +251,7 @@ class JoinedProofs:
         key = (system.init, system.next, system.subscript, fixed) if self._shared else len(self.invariants)
         if key not in self.invariants:
             unchanged = AND.join(premises_of(proof.steps(builder.consecution)[""])[1:])
-            name, initiation, consecution = map(self._new_name, THEOREMS[:3])
+            name, initiation, consecution = map(self.new_name, THEOREMS[:3])
             self.invariants[key] = SharedInvariant(
                 name,
                 initiation,
@@ -218,7 +302,7 @@ class JoinedProofs:
         for step in (preserved[goal.name] for goal in plan.step_goals):
             shared.implied[step.label] = self_contained(step, cited_conjuncts(step))
         actions = [names[goal.name] for goal in plan.step_goals]
-        name, conclusion = self._new_name(f"{proof.theorem.removesuffix('Holds')}Steps"), AND.join(actions)
+        name, conclusion = self.new_name(f"{proof.theorem.removesuffix('Holds')}Steps"), AND.join(actions)
         self.below[name] = ModuleUnit("LEMMA", name, f"{shared.name}{AND}{shared.step} => {conclusion}")
         stutters = DraftStep(STUTTERING, f"{shared.name}{AND}{shared.unchanged} => {conclusion}", new)
         self._step_lemmas[name] = shared, actions, stutters

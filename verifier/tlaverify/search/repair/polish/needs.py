@@ -6,15 +6,12 @@ the lemma without it, one action at a time.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, leaves, replaced
-from tlaverify.check.proofs.module import ProofModule
-from tlaverify.check.proofs.rename import renamed_proof
+from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.search.repair.polish.found import provable
 from tlaverify.search.repair.polish.invariant import (
     AND,
@@ -36,10 +33,6 @@ def explain_lemmas(bench: Workbench, joined: JoinedProofs, prune: bool) -> None:
     """Give each lemma a comment.  ``prune``: whether to remove needless premises and lemmas."""
     for invariant in joined.invariants.values():
         needs = _Needs(bench, joined, invariant, prune)
-        if prune and len(joined.invariants) == 1:
-            needs.drop_weaker_types()
-        for target in invariant.implied if prune else ():
-            needs.try_without_lemmas(target)
         needed = [*(name for name in invariant.preserved if name in joined.required), *invariant.implied]
         explained = set(needed)
         for with_prover in (False, True):  # the known reasons cost nothing
@@ -49,39 +42,24 @@ def explain_lemmas(bench: Workbench, joined: JoinedProofs, prune: bool) -> None:
                     action = needs.breaking_action(lemma, target) if with_prover and not known else known
                     if action is not None:
                         needed += [] if lemma in needed else [lemma]
-                        explained.update([lemma] if action else [])
+                        explained.update([lemma] if action or needs.is_consequence(target) else [])
                         needs.note(lemma, target, action)
         for lemma in [name for name in invariant.preserved if prune and name not in needed]:
             joined.drop(invariant, lemma)
 
 
-def with_fewer_definitions(bench: Workbench, joined: JoinedProofs) -> ProofModule:
-    """The module, in which a step of a temporal proof expands the whole invariant only if it has to."""
-    module = joined.module()
-    lemmas = {
-        name: "" for one in joined.invariants.values() for name in one.preserved if name not in joined.types
-    }
-    shorter = {
-        step: renamed_proof(leaf, lemmas)
-        for unit in module.units
-        if unit.proof is not None and unit.name in joined.below
-        for step, leaf in leaves(unit.proof, f"{module.name}!{unit.name}")
-        if isinstance(leaf, ByProof)
-        and lemmas.keys() & leaf.definitions
-        and joined.types & {*leaf.definitions}
-        if any(one.name in leaf.definitions for one in joined.invariants.values())
-    }
-
-    def with_proofs(proofs: Mapping[str, Draft]) -> ProofModule:
-        units = (
-            replace(u, proof=u.proof and replaced(u.proof, proofs, f"{module.name}!{u.name}"))
-            for u in module.units
-        )
-        return replace(module, units=tuple(units))
-
-    if not shorter or (trial := bench.read(with_proofs(shorter).text())).errors:
-        return module
-    return with_proofs({step: proof for step, proof in shorter.items() if not bench.suspects(trial, step)})
+def drop_weaker_types(bench: Workbench, joined: JoinedProofs) -> None:
+    """Each search takes just the types that it needs, but the module should prove them once."""
+    if len(joined.invariants) != 1:
+        return
+    (invariant,) = joined.invariants.values()
+    for weak, strong in permutations([n for n in invariant.preserved if n in joined.types], 2):
+        steps = invariant.preserved
+        if weak in joined.above and {weak, strong} <= steps.keys():
+            is_circular = f"{weak}'" in _claim(steps[strong])[0]
+            claim = f"{strong} => {weak}", ByProof((), (strong, weak))
+            if not is_circular and all(provable(bench, joined.context(), [claim])):
+                joined.subsume(invariant, weak, strong)
 
 
 class _Needs:
@@ -99,36 +77,15 @@ class _Needs:
         names = dict.fromkeys(premise.rstrip("'") for premise in premises_of(self._steps(target)[target]))
         return [name for name in names if name in self._invariant.preserved and name != target]
 
+    def is_consequence(self, target: str) -> bool:
+        """Whether other conjuncts imply the target in each state, so that no action matters."""
+        return all(premise.endswith("'") for premise in premises_of(self._steps(target)[target]))
+
     def note(self, lemma: str, target: str, action: str) -> None:
         form = Comment.PRESERVES if target in self._invariant.preserved else Comment.SATISFIES
         comment = form.format(action.partition("(")[0], target) if action else Comment.IMPLIES.format(target)
         if (unit := self._joined.above.get(lemma)) is not None and (action or not unit.comment):
             self._joined.above[lemma] = replace(unit, comment=comment)
-
-    def drop_weaker_types(self) -> None:
-        """Each search takes just the types that it needs, but the module should prove them once."""
-        joined = self._joined
-        for weak, strong in permutations([n for n in self._invariant.preserved if n in joined.types], 2):
-            steps = self._invariant.preserved
-            if weak in joined.above and {weak, strong} <= steps.keys():
-                is_circular = f"{weak}'" in _claim(steps[strong])[0]
-                claim = f"{strong} => {weak}", ByProof((), (strong, weak))
-                if not is_circular and all(provable(self._bench, joined.context(), [claim])):
-                    joined.subsume(self._invariant, weak, strong)
-
-    def try_without_lemmas(self, target: str) -> None:
-        """The search gives all premises of a temporal property the same lemmas, but most need none."""
-        steps, lemmas = (
-            self._steps(target),
-            [n for n in self.lemmas_of(target) if n not in self._joined.types],
-        )
-        short = without_premises(steps[target], lemmas)
-        if (
-            lemmas
-            and isinstance(short.proof, ByProof)
-            and all(provable(self._bench, self._joined.context(), [_claim(short)]))
-        ):
-            steps[target] = short
 
     def breaking_action(self, lemma: str, target: str) -> str | None:
         """An action for which the target's step needs the lemma; empty if none is known.

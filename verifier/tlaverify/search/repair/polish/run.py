@@ -6,9 +6,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from tlaverify.check.session.certificate import certify_module, mismatch
+from tlaverify.search.repair.polish.counting import cite_counting_lemmas
 from tlaverify.search.repair.polish.found import ProofOfCheck, simpler_lemmas
 from tlaverify.search.repair.polish.join import JoinedProofs
-from tlaverify.search.repair.polish.needs import explain_lemmas, with_fewer_definitions
+from tlaverify.search.repair.polish.needs import drop_weaker_types, explain_lemmas
+from tlaverify.search.repair.polish.trim import trim_steps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -27,8 +29,15 @@ def polished(
     for shorter, shared in ((True, True), (False, True), (False, False)):
         forms = [replace(proof, abbreviated=shorter) for proof in proofs]
         joined = JoinedProofs(forms, simpler_lemmas(bench, proofs) if shorter else {}, shared)
+        if shorter:
+            joined.drop_repeated_assumptions()
+            drop_weaker_types(bench, joined)
+            trim_steps(bench, joined)
         explain_lemmas(bench, joined, prune=shorter)
-        version = bench.read((with_fewer_definitions(bench, joined) if shorter else joined.module()).text())
+        if shorter:
+            cite_counting_lemmas(bench, joined)
+            joined.nest_facts()
+        version = bench.read(joined.module().text())
         version = finish(version) if shorter and not version.errors else version
         if proves_all(bench, version, proofs):
             return version
