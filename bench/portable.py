@@ -1,8 +1,11 @@
 """``python -m bench portable FOLDER [MODEL...]``: what SANY and tlapm make of generated proofs.
 
-It writes a proof for each model below, and for each further MODEL (``Spec.tla`` or ``Spec.tla:Property``),
-into a folder of its own in FOLDER. A later run reuses the proofs and reports there. tlapm and Java must be on
-PATH, and tlapm's library must have the CommunityModules.
+It writes a proof for each model below, and for each further MODEL, into a folder of its own in FOLDER.
+A MODEL is ``Spec.tla``, ``Spec.tla:Property`` or a folder of TLC models; of two with one name, the first
+counts. tlapm and Java must be on PATH, and tlapm's library must have the CommunityModules.
+
+A later run reuses the proofs and reports in FOLDER. After a change of the generator, take a new FOLDER and
+the same ``--fingerprints``: tlapm then remembers its answers to unchanged obligations, also the failures.
 
 Obligations that tlapm calls trivial are not counted. Those that cite an induction rule need Isabelle, and are
 counted apart. A module is whole only if tlapm accepts all its obligations, including these.
@@ -32,7 +35,7 @@ MODELS = {
     ),
     "specs/paxos": "MCPaxosHistVar:Consistency",
     "specs/bakery": "MCBakeryDeconstructed:Mutex",
-    "tests/data/everyday": "Fencing Outbox Relay",
+    "tests/data/everyday": "Fencing Outbox Relay RWLock",
     "tests/data/properties": "Buffered Copy Minutes Spin",
 }
 
@@ -47,7 +50,7 @@ def generate(module: Path, wanted: str, proof: Path) -> None:
     proof.parent.chmod(0o755)
     proof.unlink(missing_ok=True)
     words = [str(VERIFY), "infer", module.name, "--write", proof.name, "--jobs", "1", "--max-states", "5000"]
-    words += ["--time-limit", "180"]
+    words += ["--time-limit", "400"]
     output = output_of([*words, *(["--property", wanted] if wanted else [])], proof.parent)
     proof.with_suffix(".log").write_text(output, encoding="utf-8")
 
@@ -70,7 +73,7 @@ def sany_reads(proof: Path) -> bool:
     )
 
 
-def measure(proof: Path, stretch: str) -> Counter[str]:
+def measure(proof: Path, stretch: str, fingerprints: Path) -> Counter[str]:
     if not (recorded := proof.with_suffix(".tlapm")).exists():
         words = [
             find_tlapm(),
@@ -83,6 +86,8 @@ def measure(proof: Path, stretch: str) -> Counter[str]:
             "smt,zenon",
             "--stretch",
             stretch,
+            "--cache-dir",
+            str(fingerprints.absolute()),
         ]
         recorded.write_text(output_of([*words, proof.name], proof.parent), encoding="utf-8")
     report, lines = (
@@ -102,23 +107,38 @@ def measure(proof: Path, stretch: str) -> Counter[str]:
     return counts
 
 
+def all_models(further: list[Path]) -> list[Path]:
+    models = [ROOT / folder / name for folder, names in MODELS.items() for name in names.split()]
+    for path in further:
+        models += sorted(path.glob("*.cfg")) if path.is_dir() else [path]
+    by_name: dict[str, Path] = {}
+    for model in models:
+        by_name.setdefault(re.split(r"[.:]", model.name)[0], model)
+    return [*by_name.values()]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path)
-    parser.add_argument("models", nargs="*")
+    parser.add_argument("models", nargs="*", type=Path)
     parser.add_argument("-k", default="", help="a regular expression that selects models")
     parser.add_argument("--stretch", default="1", help="multiplies tlapm's time limits; 0 only generates")
+    parser.add_argument("--fingerprints", type=Path, help="tlapm's cache; by default in FOLDER")
     flags = parser.parse_args()
-    own = (f"{ROOT / folder}/{name}" for folder, names in MODELS.items() for name in names.split())
+    fingerprints = flags.fingerprints or flags.folder / "fingerprints"
     total: Counter[str] = Counter()
-    for model in (m for m in map(Path, (*own, *flags.models)) if re.search(flags.k, m.name)):
+    for model in (m for m in all_models(flags.models) if re.search(flags.k, m.name)):
         name, _, wanted = model.name.partition(":")
         module = model.with_name(name).with_suffix(".tla")
         proof = flags.folder / module.stem / f"{module.stem}Proof.tla"
         if not proof.with_suffix(".log").exists():
             generate(module, wanted, proof)
         if float(flags.stretch):
-            counts = measure(proof, flags.stretch) if proof.exists() else Counter(["without a proof"])
+            counts = (
+                measure(proof, flags.stretch, fingerprints)
+                if proof.exists()
+                else Counter(["without a proof"])
+            )
             print(f"{module.stem:24}{dict(+counts)}", flush=True)
             total += counts
     tried = total["accepted"] + total["failed"]
