@@ -53,9 +53,36 @@ def test_the_proof_of_a_model_is_tidy_and_portable(tmp_path: Path, monkeypatch: 
     assert re.findall(r"(\S+)\nASSUME (.*)", text) == [("Jobs.cfg.", r"StartType == Start \in Nat")]
     for form in ("done'[k] >= done[k]", "[]~(done[j] > 0)", "ASSUME []Given", r"\A j \in Job : Fair(j)"):
         assert form in text
+    assert "StartType" not in text.partition("LEMMA Inductive")[2].partition("\n\n")[0], "only Init needs it"
+    assert "TypeOK /\\ Next => StaysStep" in text
     Path("Jobs.tla").write_text(SPEC.replace(" /\\ Price > 0", ""), encoding="utf-8")
     weakened = api.check(Path("JobsProof.tla"), "PriceAssumption", job=api.Job(Options(jobs=1, budget=0.02)))
     assert weakened.run.results and not weakened.proved, "the proof has no copy of the user's ASSUME"
+
+
+SEATS = r"""---- MODULE Seats ----
+EXTENDS Naturals, FiniteSets
+CONSTANT S
+ASSUME Finite == IsFiniteSet(S)
+VARIABLES taken, x
+Init == taken = {} /\ x = 0
+Next == \E s \in S \ taken : taken' = taken \cup {s} /\ x' = x + 1
+Spec == Init /\ [][Next]_<<taken, x>>
+TypeOK == taken \subseteq S /\ x \in Nat
+Counts == x = Cardinality(taken)
+====
+"""
+
+
+@pytest.mark.slow
+def test_a_step_that_counts_cites_lemmas_about_elements(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Seats.tla").write_text(SEATS, encoding="utf-8")
+    assert run(["infer", "Seats.tla", "--property", "Counts", "--write", "--jobs", "1"]) == 0
+    text = Path("SeatsProof.tla").read_text(encoding="utf-8")
+    assert "BY Finite, SubsetSizes, EqualSizes" in text and "OneElementMore" not in text
 
 
 @pytest.mark.parametrize(

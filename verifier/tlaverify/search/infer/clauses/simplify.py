@@ -127,13 +127,19 @@ def _with_equations(given: list[Term]) -> list[Term]:
 
 
 def _with_other_label(formula: Term, types: Sequence[Term]) -> Term:
-    """``x = "busy"`` for ``x # "idle"``, if the types only have "idle" in the set of these two."""
-    test = negation(formula)
-    if not is_builtin(test, "=") or not isinstance(label := test.args[1], Str):
+    r"""Name the only other label: ``x = "b"`` for ``x # "a"``, or ``x # "c"`` for ``x \in {"a", "b"}``."""
+    if is_builtin(formula, "\\in") and is_builtin(formula.args[1], "{}") and len(formula.args[1].args) > 1:
+        subject, labels = formula.args[0], set(formula.args[1].args)
+    elif is_builtin(test := negation(formula), "="):
+        subject, labels = test.args[0], {test.args[1]}
+    else:
         return formula
-    sets = (t for whole in types for t in subterms(whole) if is_builtin(t, "{}") and label in t.args)
-    others = {value for labels in sets for value in labels.args} - {label}
-    return builtin("=", test.args[0], *others) if len(others) == 1 else formula
+    sets = (t for whole in types for t in subterms(whole) if is_builtin(t, "{}") and labels <= set(t.args))
+    others = {value for one in sets for value in one.args} - labels
+    if len(others) != 1 or not all(isinstance(label, Str) for label in labels):
+        return formula
+    other = builtin("=", subject, *others)
+    return other if len(labels) == 1 else negation(other)
 
 
 def _has_label(formula: Term) -> bool:

@@ -23,6 +23,7 @@ from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
 from tlaverify.search.invariance.certify.check import Checked, ProofChecker
+from tlaverify.search.invariance.certify.plan import Conjunct
 from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.proof.module import build_abbreviated_proof
@@ -144,18 +145,26 @@ def simpler_lemmas(bench: Workbench, proofs: Iterable[ProofOfCheck]) -> dict[Ter
             found[lemma.formula] = nested(lemma.formula)
             forms = (nested(simplified(lemma.formula, types, fewer)) for fewer in (False, True))
             for new in (f for f in dict.fromkeys(forms) if f != found[lemma.formula]):  # the last one wins
-                # Solvers often miss the number for which the old lemma implies the new one.
-                counts = any(is_builtin_of(t, NUMBERS) for t in subterms(lemma.formula))
-                same = proof.text(builtin("=>" if counts else "<=>", new, lemma.formula), ONE_LINE)
-                by = ByProof((*builder.assumed,), (*builder.unfolded([invariant.types, lemma]),))
                 pairs.append((lemma.formula, new))
-                claims.append((f"{invariant.types.name} => ({same})", by))
+                claims.append(_equivalence(proof, lemma, new))
         first = proof.units[builder.initiation]
         context = replace(source, units=source.units[: source.units.index(first)])
         for (old, new), proved in zip(pairs, provable(bench, context, claims), strict=True):
             if proved:
                 found[old] = new
     return found
+
+
+def _equivalence(proof: ProofOfCheck, lemma: Conjunct, new: Term) -> tuple[str, ByProof]:
+    builder, invariant = proof.builder, proof.checked.plan.invariant
+    if lemma is invariant.goal:  # the steps of a temporal proof use it without the types
+        same = proof.text(builtin("<=>", new, lemma.formula), ONE_LINE)
+        return same, ByProof()
+    # Solvers often miss the number for which the old lemma implies the new one.
+    counts = any(is_builtin_of(t, NUMBERS) for t in subterms(lemma.formula))
+    same = proof.text(builtin("=>" if counts else "<=>", new, lemma.formula), ONE_LINE)
+    by = ByProof((*builder.assumed,), (*builder.unfolded([invariant.types, lemma]),))
+    return f"{invariant.types.name} => ({same})", by
 
 
 def provable(bench: Workbench, context: ProofModule, claims: list[tuple[str, ByProof]]) -> Iterator[bool]:

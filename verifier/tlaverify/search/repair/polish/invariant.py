@@ -102,6 +102,17 @@ def self_contained(step: DraftStep, cited: Sequence[str]) -> DraftStep:
     )
 
 
+def claim_of(step: DraftStep) -> tuple[str, ByProof]:
+    """The step as a lemma of its own."""
+    alone = self_contained(step, cited_conjuncts(step))
+    return alone.statement, citations(alone)
+
+
+def is_consequence(step: DraftStep) -> bool:
+    """Whether other conjuncts imply the step's in each state, so that no action matters."""
+    return all(premise.endswith("'") for premise in premises_of(step))
+
+
 def by_cases(steps: Iterable[DraftStep], whole: str, *facts: str) -> StepsProof:
     steps = tuple(steps)
     return StepsProof(
@@ -138,6 +149,14 @@ class SharedInvariant:
         known = self.preserved.get(name := preserved.label)
         if known is None or _demands(preserved) < _demands(known):
             self.initially[name], self.preserved[name] = initially, preserved
+
+    def steps_with(self, label: str) -> dict[str, DraftStep]:
+        return self.preserved if label in self.preserved else self.implied
+
+    def users_of(self, name: str) -> list[DraftStep]:
+        """The other steps that assume the conjunct, in either state."""
+        steps = (step for step in (*self.preserved.values(), *self.implied.values()) if step.label != name)
+        return [s for s in steps if {name, f"{name}'"} & {*premises_of(s), *cited_conjuncts(s)}]
 
     def subsume(self, weak: str, strong: str) -> None:
         """Remove the conjunct ``weak``, and let the steps assume ``strong`` instead."""

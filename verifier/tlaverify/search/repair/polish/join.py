@@ -235,9 +235,7 @@ class JoinedProofs:
             if not is_goal and unit.name != invariant.types.name:
                 title = next((n for n in lemma_titles(formula) if n not in self._taken), title)
             name = self._by_content[content] = self.new_name(title)
-            comment = unit.comment
-            if is_goal and not comment:
-                comment = Comment.RESTATED.format(proof.theorem.removesuffix("Holds"))
+            comment = unit.comment or (Comment.RESTATED if is_goal else "")
             self.above[name] = replace(unit, name=name, statement=text, comment=comment)
         return self._by_content[content]
 
@@ -313,7 +311,8 @@ class JoinedProofs:
             return unit
         shared, actions, stutters = self._step_lemmas[unit.name]
         steps = (stutters, *(shared.implied[name] for name in dict.fromkeys(actions)))
-        return replace(unit, proof=by_cases(steps, shared.name, shared.consecution))
+        is_primed = any(premise.endswith("'") for step in steps for premise in premises_of(step))
+        return replace(unit, proof=by_cases(steps, shared.name, *([shared.consecution] if is_primed else [])))
 
 
 def _renamed(steps: Mapping[str, DraftStep], names: Mapping[str, str]) -> dict[str, DraftStep]:

@@ -16,10 +16,10 @@ from tlaverify.search.repair.polish.found import provable
 from tlaverify.search.repair.polish.invariant import (
     AND,
     SharedInvariant,
-    citations,
     cited_conjuncts,
+    claim_of,
+    is_consequence,
     premises_of,
-    self_contained,
     without_premises,
 )
 from tlaverify.search.repair.polish.join import JoinedProofs
@@ -38,11 +38,15 @@ def explain_lemmas(bench: Workbench, joined: JoinedProofs, prune: bool) -> None:
         for with_prover in (False, True):  # the known reasons cost nothing
             for target in needed:  # grows during the iteration
                 for lemma in (name for name in needs.lemmas_of(target) if name not in explained):
+                    if lemma in needed[: needed.index(target)]:
+                        continue  # two comments that only point at each other would explain nothing
                     known = joined.reasons.get((lemma, target))
                     action = needs.breaking_action(lemma, target) if with_prover and not known else known
                     if action is not None:
                         needed += [] if lemma in needed else [lemma]
-                        explained.update([lemma] if action or needs.is_consequence(target) else [])
+                        explained.update(
+                            [lemma] if action or is_consequence(invariant.steps_with(target)[target]) else []
+                        )
                         needs.note(lemma, target, action)
         for lemma in [name for name in invariant.preserved if prune and name not in needed]:
             joined.drop(invariant, lemma)
@@ -56,7 +60,7 @@ def drop_weaker_types(bench: Workbench, joined: JoinedProofs) -> None:
     for weak, strong in permutations([n for n in invariant.preserved if n in joined.types], 2):
         steps = invariant.preserved
         if weak in joined.above and {weak, strong} <= steps.keys():
-            is_circular = f"{weak}'" in _claim(steps[strong])[0]
+            is_circular = f"{weak}'" in claim_of(steps[strong])[0]
             claim = f"{strong} => {weak}", ByProof((), (strong, weak))
             if not is_circular and all(provable(bench, joined.context(), [claim])):
                 joined.subsume(invariant, weak, strong)
@@ -70,16 +74,11 @@ class _Needs:
         self._trials = 0
         self._hard: set[str] = set()
 
-    def _steps(self, target: str) -> dict[str, DraftStep]:
-        return self._invariant.preserved if target in self._invariant.preserved else self._invariant.implied
-
     def lemmas_of(self, target: str) -> list[str]:
-        names = dict.fromkeys(premise.rstrip("'") for premise in premises_of(self._steps(target)[target]))
+        names = dict.fromkeys(
+            premise.rstrip("'") for premise in premises_of(self._invariant.steps_with(target)[target])
+        )
         return [name for name in names if name in self._invariant.preserved and name != target]
-
-    def is_consequence(self, target: str) -> bool:
-        """Whether other conjuncts imply the target in each state, so that no action matters."""
-        return all(premise.endswith("'") for premise in premises_of(self._steps(target)[target]))
 
     def note(self, lemma: str, target: str, action: str) -> None:
         form = Comment.PRESERVES if target in self._invariant.preserved else Comment.SATISFIES
@@ -92,20 +91,20 @@ class _Needs:
 
         None if the step does not need it, and no longer assumes it.
         """
-        steps = self._steps(target)
+        steps = self._invariant.steps_with(target)
         step, is_costly = steps[target], self._trials >= _MAX_TRIALS or target in self._hard
         if is_costly or lemma not in self._joined.above or lemma in cited_conjuncts(step):
             return ""
         self._trials += 1
         cases = [(action, case) for action, case in self._cases(step) if lemma in premises_of(case)]
         whole = [("", step)] if isinstance(step.proof, ByProof) else []
-        claims = [_claim(without_premises(case, [lemma])) for _, case in (*cases, *whole)]
+        claims = [claim_of(without_premises(case, [lemma])) for _, case in (*cases, *whole)]
         context = self._joined.context()
         for (action, case), proved in zip(
             (*cases, *whole), provable(self._bench, context, claims), strict=True
         ):
             if not proved:  # that is the lemma's fault only if the case is easy with it
-                if action and all(provable(self._bench, context, [_claim(case)])):
+                if action and all(provable(self._bench, context, [claim_of(case)])):
                     return action
                 self._hard.add(target)
                 return ""
@@ -129,8 +128,3 @@ class _Needs:
             for name, text in actions
             if relation in step.statement
         ]
-
-
-def _claim(step: DraftStep) -> tuple[str, ByProof]:
-    alone = self_contained(step, cited_conjuncts(step))
-    return alone.statement, citations(alone)

@@ -72,6 +72,9 @@ def _titles(lemma: Term) -> Iterator[str]:
         if not low and high and len(conditions) == 1 and conditions[0]:
             yield f"{high}Bounds{conditions[0]}"
         yield from (f"{side}Bound" for side in (low, high) if side)
+    limits = [words.value(side) for t in given if is_builtin_of(t, ORDERS) for side in t.args]
+    if len(results) == 1 and results[0].startswith("Some") and len(limits) == 4 and not any(limits[1:3]):
+        yield f"{results[0].removeprefix('Some')}Covers{limits[0]}To{limits[3]}"
     # Any other phrase would claim too much, so the name only says what the lemma is about.
     yield from (f"{c}{s}Inv" for c in simple[:1] for s in reversed(subjects) if s not in c)
     yield from (f"{''.join(chosen)}Inv" for most in (2, 3, 1) for chosen in combinations(subjects, most))

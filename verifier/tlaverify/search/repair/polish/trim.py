@@ -51,6 +51,11 @@ def trim_steps(bench: Workbench, joined: JoinedProofs) -> None:
     joined.shorten({s.obligation.step: s.proof for s in steps}, {s.obligation.step: s.idle for s in steps})
 
 
+def drop_unreached_definitions(bench: Workbench, joined: JoinedProofs) -> None:
+    """Remove the definitions that only a dropped conjunct has used.  This needs no solver."""
+    joined.shorten({o.step: _Step(o, leaf, joined).proof for o, leaf in leaf_obligations(bench, joined)}, {})
+
+
 def leaf_obligations(bench: Workbench, joined: JoinedProofs) -> list[tuple[Obligation, ByProof]]:
     """The leaf proofs that go to an SMT solver, apart from those of the general lemmas."""
     module = joined.module(with_numbers=False)
