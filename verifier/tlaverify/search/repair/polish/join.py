@@ -158,18 +158,22 @@ class JoinedProofs:
             if unit.identifier in used:
                 proof = unit.proof and renamed_proof(unit.proof, self._replaced)
                 if proof and unit.identifier not in self.above:
-                    proof = self._with_corollaries(proof)
+                    proof = self._with_portable_facts(proof)
                 kept.insert(0, replace(unit, proof=numbered(proof) if proof and with_numbers else proof))
                 used.update(_words(kept[0]))
         return self._module(kept)
 
-    def _with_corollaries(self, proof: Draft) -> Draft:
-        longer = {
-            step: replace(leaf, facts=(*leaf.facts, *filter(None, map(self._corollaries.get, leaf.facts))))
-            for step, leaf in leaves(proof, "")
-            if isinstance(leaf, ByProof)
-        }
-        return replaced(proof, longer, "")
+    def _with_portable_facts(self, proof: Draft) -> Draft:
+        """Also cite the corollaries of facts, and use no instance of a module that is extended anyway."""
+        extended = {f"INSTANCE {name}" for one in self._proofs for name in one.checked.source.extends}
+        needless = tuple(f"{name}!" for name, unit in self.below.items() if unit.statement in extended)
+
+        def portable(leaf: ByProof) -> ByProof:
+            facts = [fact.partition("!")[2] if fact.startswith(needless) else fact for fact in leaf.facts]
+            return replace(leaf, facts=(*facts, *filter(None, map(self._corollaries.get, facts))))
+
+        new = {step: portable(leaf) for step, leaf in leaves(proof, "") if isinstance(leaf, ByProof)}
+        return replaced(proof, new, "")
 
     def _module(self, units: list[ModuleUnit]) -> ProofModule:
         extends = dict.fromkeys(name for proof in self._proofs for name in proof.checked.source.extends)
