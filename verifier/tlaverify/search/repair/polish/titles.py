@@ -120,7 +120,9 @@ class _Words:
             return self.value(term.args[0]) + self.field(term)
         if is_builtin_of(term, ("Len", "Head")):
             return self.value(term.args[0]) + term.op.name
-        return self.value(term.args[0]) if is_builtin_of(term, ("+", "-")) else ""
+        if is_builtin_of(term, ("+", "-")) and all(sides := [*map(self.value, term.args)]):
+            return ("Plus" if term.op.name == "+" else "Minus").join(sides)
+        return ""
 
     def field(self, term: Term) -> str:
         """The name of the field in ``r.f`` or ``r.f = e``."""
