@@ -5,12 +5,21 @@ Until the text is written, the label of a step is the name of the conjunct that 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import OBVIOUS, ByProof, DraftStep, StepsProof, leaves
+from tlaverify.check.proofs.draft import (
+    OBVIOUS,
+    ByProof,
+    Draft,
+    DraftStep,
+    StepsProof,
+    leaves,
+    level_below,
+    replaced,
+)
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_proof, renamed_step
 
@@ -44,6 +53,28 @@ def without_premises(step: DraftStep, gone: Collection[str]) -> DraftStep:
     return replace(with_premises(step, kept), proof=proof)
 
 
+def shortened(
+    step: DraftStep, at: str, proofs: Mapping[str, Draft], idle: Mapping[str, Set[str]]
+) -> DraftStep:
+    """The step with the id ``at``, with new proofs and without idle premises.  Both are given by step ids."""
+    premises, gone = premises_of(step), idle.get(at, frozenset())
+    proof = step.proof and replaced(step.proof, proofs, at)
+    if isinstance(proof, StepsProof) and has_plain_cases(step):
+        *old, qed = proof.steps
+        new = [shortened(case, f"{at}!<{level_below(at)}>{case.label}", proofs, idle) for case in old]
+        proof, used = StepsProof((*new, qed)), {p for case in new for p in premises_of(case)}
+        used.update(citations(qed).definitions)
+        gone = {p for p in premises if p.rstrip("'").isidentifier()} - used
+    return replace(with_premises(step, (p for p in premises if p not in gone)), proof=proof)
+
+
+def has_plain_cases(step: DraftStep) -> bool:
+    """Whether the proof is a leaf, or has only cases with the same conclusion, unlike those of a search."""
+    cases = step.proof.steps[:-1] if isinstance(step.proof, StepsProof) else ()
+    conclusion = f" => {step.statement.rpartition(' => ')[2]}"
+    return all(case.statement.endswith(conclusion) and has_plain_cases(case) for case in cases)
+
+
 def citations(step: DraftStep) -> ByProof:
     """All that the step's proof cites, apart from its own steps."""
     proofs = [leaf for _, leaf in leaves(step.proof or OBVIOUS, "") if isinstance(leaf, ByProof)]
@@ -69,6 +100,17 @@ def self_contained(step: DraftStep, cited: Sequence[str]) -> DraftStep:
     return replace(
         with_premises(step, premises), proof=proof and renamed_proof(proof, {f"<1>{n}": "" for n in cited})
     )
+
+
+def claim_of(step: DraftStep) -> tuple[str, ByProof]:
+    """The step as a lemma of its own."""
+    alone = self_contained(step, cited_conjuncts(step))
+    return alone.statement, citations(alone)
+
+
+def is_consequence(step: DraftStep) -> bool:
+    """Whether other conjuncts imply the step's in each state, so that no action matters."""
+    return all(premise.endswith("'") for premise in premises_of(step))
 
 
 def by_cases(steps: Iterable[DraftStep], whole: str, *facts: str) -> StepsProof:
@@ -108,6 +150,14 @@ class SharedInvariant:
         if known is None or _demands(preserved) < _demands(known):
             self.initially[name], self.preserved[name] = initially, preserved
 
+    def steps_with(self, label: str) -> dict[str, DraftStep]:
+        return self.preserved if label in self.preserved else self.implied
+
+    def users_of(self, name: str) -> list[DraftStep]:
+        """The other steps that assume the conjunct, in either state."""
+        steps = (step for step in (*self.preserved.values(), *self.implied.values()) if step.label != name)
+        return [s for s in steps if {name, f"{name}'"} & {*premises_of(s), *cited_conjuncts(s)}]
+
     def subsume(self, weak: str, strong: str) -> None:
         """Remove the conjunct ``weak``, and let the steps assume ``strong`` instead."""
         del self.initially[weak], self.preserved[weak]
@@ -118,6 +168,12 @@ class SharedInvariant:
         names = {weak: strong, f"<1>{weak}": f"<1>{strong}"}
         for steps in (self.initially, self.preserved, self.implied):
             steps.update({n: without_premises(renamed_step(step, names), ()) for n, step in steps.items()})
+
+    def assume_cited_conjuncts(self) -> None:
+        """Assume ``TypeOK'`` instead of citing its step, which would give the solver Next a second time."""
+        for name, step in self.preserved.items():
+            if has_plain_cases(step):
+                self.preserved[name] = self_contained(step, cited_conjuncts(step))
 
     def units(self) -> Iterator[ModuleUnit]:
         cited = {
