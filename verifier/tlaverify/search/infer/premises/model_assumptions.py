@@ -11,7 +11,7 @@ from itertools import combinations, islice, pairwise, permutations, product
 
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -50,6 +50,8 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     used = symbols_in(builtin("/\\", system.init, system.next, goal), system.definitions)
     examples = {c: v for c, v in system.examples.items() if c in used}
     stated = {part for s in system.assumed for part in subterms(s)}
+    denied = [part.args[0] for s in system.assumed for part in conjuncts(s) if is_builtin(part, "~")]
+    stated.update(builtin("\\notin", *t.args) for t in denied if is_builtin(t, "\\in"))  # the parser writes ~
     found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
     found += _tables(system, used, examples)
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
