@@ -15,7 +15,7 @@ from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.results import CheckKind, Status
-from tlaverify.models.states.tlc.find import configurations_of
+from tlaverify.models.states.tlc.find import configurations_of, toolbox_specification
 from tlaverify.search.answers.answer import InferReport
 
 if TYPE_CHECKING:
@@ -29,6 +29,8 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
         return flags.write
     model = flags.config or next(configurations_of(module), module)
     stem = re.sub(r"\W", "_", model.stem)
+    if not is_generated_file(model.with_name(f"{stem}Proof.tla")):
+        stem = toolbox_specification(model.with_suffix(".tla")) or stem
     file = model.with_name(f"{stem}Proof.tla")
     return file if not file.exists() or is_generated_file(file) else file.with_name(f"{stem}ModelProof.tla")
 

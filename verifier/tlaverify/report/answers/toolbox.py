@@ -8,14 +8,11 @@ Before and after::
 from __future__ import annotations
 
 import re
-from typing import Final
 
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
-
-_GENERATED: Final = re.compile(r"\b[a-z_]+_\d{13,}\b")
-"""A kind, such as ``inv`` or ``action_constr``, followed by a time in milliseconds and a counter."""
+from tlaverify.models.states.tlc.find import TOOLBOX_NAME
 
 
 def spell_out(text: str, module: ModuleInfo) -> str:
@@ -27,4 +24,4 @@ def spell_out(text: str, module: ModuleInfo) -> str:
             return found[0]
         return f"`{show(entry.definition.body, ONE_LINE)}`"
 
-    return _GENERATED.sub(expression, text)
+    return TOOLBOX_NAME.sub(expression, text)

@@ -7,6 +7,7 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterable, Sequence, Set
 from dataclasses import replace
+from pathlib import Path
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -19,6 +20,7 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
+from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import with_theorem, with_units
@@ -64,7 +66,17 @@ def checked_module(bench: Workbench, proofs: Sequence[ProofOfCheck], recipe: Rec
     version = bench.edited(version, [Edit(line, line, f"{recipe.comment()}\n")])
     version = _noted(bench, version, UNPROVED, sorted(recipe.unproved))
     version = _noted(bench, version, THEOREMS, _theorem_names(version))
-    return version.text if proves_all(bench, version, proofs) else None
+    if not proves_all(bench, version, proofs):
+        return None
+    # The Toolbox overwrites its module, so the proof should not depend on it.
+    model = proofs[0].conjecture.module
+    if specification := toolbox_specification(Path(model.path)):
+        direct = bench.read(
+            version.text.replace(f"\nEXTENDS {model.name},", f"\nEXTENDS {specification},", 1)
+        )
+        if proves_all(bench, direct, proofs):
+            return direct.text
+    return version.text
 
 
 def text_of(proof: ProofOfCheck, workspace: Workspace, prover: Prover) -> str:

@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
 from tlaverify.check.ledger.violations import find_violations, models_of
-from tlaverify.check.proofs.edit import Edit
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.find_model import resources_of
@@ -25,8 +25,10 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.extends import extending
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.repair.assumptions import with_assumptions, without_unused
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
@@ -362,6 +364,7 @@ class _ModuleRepairer:
         from tlaverify.search.answers.subject import Question
 
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
+        text = self._with_own_model(text)
         for path, other in {**self._repairer.texts, bench.path: text}.items():
             workspace.edit(path, other)
         if (program := workspace.snapshot(bench.path, bench.roots).program) is None:
@@ -403,6 +406,15 @@ class _ModuleRepairer:
             self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
             return None
         return text_of(proof, workspace, bench.prover)
+
+    def _with_own_model(self, text: str) -> str:
+        """Extend the module of the model for which the proof was generated, so that a search can use it."""
+        named = [self._bench.path.parent / name for name in recipe_of(text).values("--config")]
+        own = [m.model.module for file, m in self._models.items() if named and _same(file, named[0])]
+        if not own or not toolbox_specification(Path(own[0].path)):
+            return text
+        extended = extending(ModuleEditor(text).tree, text, [own[0].name])
+        return extended if self._bench.read(extended).readable else text
 
     def _note(self, text: str) -> None:
         self._notes[text] = None

@@ -17,6 +17,15 @@ _INI: Final = re.compile(r"(\s*#.*\n)*\s*\[")
 _SPECIFIES: Final = re.compile(r"\b(SPECIFICATION|INIT|INVARIANTS?|PROPERTY|PROPERTIES)\s+\w")
 _EMBEDDED: Final = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}(.*?)(?:^={4,}|\Z)", re.MULTILINE | re.DOTALL)
 """A configuration in the module's own file, which ``tlc -config M.tla`` reads."""
+TOOLBOX_NAME: Final = re.compile(r"\b[a-z_]+_\d{13,}\b")
+"""A kind, such as ``inv`` or ``action_constr``, followed by a time in milliseconds and a counter."""
+
+
+def toolbox_specification(module: Path) -> str | None:
+    """The user's specification, if the TLA+ Toolbox has generated this module for a model of it."""
+    text = _COMMENT.sub(" ", _text(module)) if module.stem == "MC" and module.is_file() else ""
+    found = _EXTENDS.search(text) if TOOLBOX_NAME.search(text) else None
+    return found[1].split(",")[0].strip() if found else None
 
 
 def configurations_of(file: Path) -> Iterator[Path]:
