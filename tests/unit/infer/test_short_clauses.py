@@ -65,7 +65,7 @@ def test_majorities_of_any_set_overlap(
     said = capsys.readouterr()
     assert "trying short lemmas only" in said.err
     assert "OneChair is proved for constants of every size" in said.out
-    overlap = r"\A S \in SUBSET Person : \A Q, R \in Majorities(S) : Q \cap R # {}"
+    overlap = r"\A S \in SUBSET Person : \A Q \in Majorities(S) : \A R \in Majorities(S) : Q \cap R # {}"
     assert overlap in (tmp_path / "Proof.tla").read_text()
 
 

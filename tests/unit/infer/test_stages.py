@@ -76,7 +76,13 @@ def infer(text: str, name: str, *flags: str) -> int:
     ("module", "name", "words", "right", "wrong"),
     [
         ("Mailbox", "TypeOK", r'pc[c] = "asked" => box[c] \in [item : Item]', "box[c].item", "box[c]"),
-        ("Peers", "NeverNext", "Behind' => NeverNext'", "@ + 1", "IF @ > 1000 THEN @ - 1 ELSE @ + 1"),
+        (
+            "Peers",
+            "NeverNext",
+            "IndInv => NeverNext\n  BY DEF IndInv, ",
+            "@ + 1",
+            "IF @ > 1000 THEN @ - 1 ELSE @ + 1",
+        ),
     ],
 )
 def test_without_a_search(module: str, name: str, words: str, right: str, wrong: str) -> None:

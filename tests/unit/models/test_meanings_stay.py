@@ -97,6 +97,24 @@ def test_a_comment_above_an_assertion_changes_no_meaning(folder: Folder) -> None
     assert folder.verify("ledger check") == 13
 
 
+@pytest.mark.slow
+def test_the_proof_for_a_toolbox_model_extends_the_specification(folder: Folder) -> None:
+    folder.module(
+        "Pair",
+        "CONSTANT N\nVARIABLES x, y\nNext == x < N /\\ x' = x + 1 /\\ y' = y + 1\n"
+        "Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>>\nOk == x <= N",
+    )
+    settings = "SPECIFICATION Spec CONSTANT N <- const_170000000000002000 INVARIANT Ok CHECK_DEADLOCK FALSE"
+    folder.module("MC", "EXTENDS Pair\nconst_170000000000002000 == 3", settings)
+    assert folder.verify("infer MC.tla --write") == 0
+    assert "EXTENDS Pair," in text_of("PairProof.tla")
+    folder.edit("Pair.tla", "x < N", "y < N")  # now the proof needs a lemma
+    assert folder.verify("repair PairProof.tla --write") == 0
+    assert not re.search("EXTENDS.*MC", text_of("PairProof.tla"))
+    assert folder.verify("ledger update") == 0
+    assert "1 check: 1 proved" in folder.output
+
+
 def test_two_models_with_one_name(folder: Folder) -> None:
     for name, top in (("one", 3), ("two", 4)):
         body = f"VARIABLE x\nNext == x' = (x + 1) % {top}\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in 0..3"
