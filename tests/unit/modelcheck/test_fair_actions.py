@@ -25,6 +25,15 @@ Small == x < 5"""
     assert check(tmp_path, body, "CONSTRAINT Small") == 11
 
 
+def test_fairness_for_one_argument_hides_no_violation_of_safety(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Go(n) == x' = x + n
+Spec == x = 0 /\ [][\E n \in {1, 2} : Go(n)]_x /\ WF_x(Go(1))
+P == ~<>(x = 3)
+Small == x < 10"""
+    assert check(tmp_path, body, "CONSTRAINT Small") == 10
+
+
 def test_a_state_without_a_fair_continuation_is_no_violation(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Go(a, b) == x = a /\ x' = b

@@ -8,7 +8,7 @@ from __future__ import annotations
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action
@@ -37,6 +37,32 @@ def looks_machine_closed(instance: Instance) -> bool:
         return is_listed(inner.args[1], around) or (len(steps) == 1 and is_listed(steps[0], around))
 
     return all(is_closed(formula, ()) for formula in system.fairness)
+
+
+def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
+    """Like ``looks_machine_closed``, but also true if only the arguments differ, as in ``WF_v(Go(1))``.
+
+    Such arguments are nearly always among those of Next.  Use this where a wrong False hides violations.
+    """
+    system, definitions = instance.system, instance.own_definitions
+
+    def names(relation: Term) -> set[Symbol | Term]:
+        return {action_name(action.formula) for action in disjuncts(relation, definitions, system.place)}
+
+    def is_named(formula: Term) -> bool:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind):
+            return inner.binder is Binder.FORALL and is_named(inner.body)
+        if is_builtin(inner, "/\\"):
+            return all(map(is_named, inner.args))
+        return is_builtin_of(inner, ("WF_", "SF_")) and names(inner.args[1]) <= names(system.next)
+
+    return all(map(is_named, system.fairness)) or looks_machine_closed(instance)
+
+
+def action_name(action: Term) -> Symbol | Term:
+    """The definition that the action calls, or else the action itself."""
+    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
 
 
 def _closed_form(action: Action, around: tuple[Bound, ...]) -> Term:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from tlaverify.kernel.term import Term, is_builtin
-from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
+from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
 from tlaverify.models.modelcheck.temporal import (
     Ltl,
     StepAtom,
@@ -51,7 +51,7 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
         if _has_bare_action(instance, whole):
             raise NotExplored("it has an action outside [][A]_v and <><<A>>_v")
         written_as_safety = isinstance(whole, StepAtom) or is_builtin(conjunct, "[]")
-        if not written_as_safety and not looks_machine_closed(instance):
+        if not written_as_safety and not is_fair_only_to_actions_of_next(instance):
             parts.rest.append(whole)
             continue
         for part in operands(whole, "and"):

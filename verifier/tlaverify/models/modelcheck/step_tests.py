@@ -10,9 +10,10 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Term, is_builtin, ref
 from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, GroundTerm, compile_ground
+from tlaverify.models.modelcheck.machine_closure import action_name
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
 from tlaverify.models.modelcheck.trees import TreeNode
@@ -128,15 +129,11 @@ def _calls_only_next(action: Term, instance: Instance) -> bool:
         for listed in disjuncts(system.next, definitions, system.place)
         for part in conjuncts(listed.formula)
     )
-    known = set(map(_name, own))
+    known = set(map(action_name, own))
     steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
     return len(steps) == 1 and all(
-        _name(a.formula) in known for a in disjuncts(steps[0], definitions, system.place)
+        action_name(a.formula) in known for a in disjuncts(steps[0], definitions, system.place)
     )
-
-
-def _name(action: Term) -> Symbol | Term:
-    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
 
 
 class _GeneratedSteps:
