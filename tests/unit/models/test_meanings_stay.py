@@ -113,6 +113,14 @@ def test_the_proof_for_a_toolbox_model_extends_the_specification(folder: Folder)
     assert not re.search("EXTENDS.*MC", text_of("PairProof.tla"))
     assert folder.verify("ledger update") == 0
     assert "1 check: 1 proved" in folder.output
+    proof = text_of("PairProof.tla")
+    Path("Pair.cfg").write_text("SPECIFICATION Spec CONSTANT N = 2 INVARIANT Ok CHECK_DEADLOCK FALSE")
+    assert folder.verify("infer Pair.tla --write") == 0
+    assert text_of("PairProof.tla") == proof and Path("PairModelProof.tla").exists()
+    folder.edit("MC.tla", "== 3", "== 3\ninv_170000000000003000 == x >= 0")
+    folder.edit("MC.cfg", "INVARIANT Ok", "INVARIANT Ok inv_170000000000003000")
+    assert folder.verify("infer MC.tla --property inv_170000000000003000 --write") == 0
+    assert "[]inv_170000000000003000" in text_of("PairProof.tla") and "OkHolds" in text_of("PairProof.tla")
 
 
 def test_two_models_with_one_name(folder: Folder) -> None:

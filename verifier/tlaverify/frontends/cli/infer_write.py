@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Mapping
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -29,10 +30,22 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
         return flags.write
     model = flags.config or next(configurations_of(module), module)
     stem = re.sub(r"\W", "_", model.stem)
-    if not is_generated_file(model.with_name(f"{stem}Proof.tla")):
-        stem = toolbox_specification(model.with_suffix(".tla")) or stem
-    file = model.with_name(f"{stem}Proof.tla")
-    return file if not file.exists() or is_generated_file(file) else file.with_name(f"{stem}ModelProof.tla")
+    stems = filter(None, (toolbox_specification(model.with_suffix(".tla")), stem, f"{stem}Model"))
+    files = [model.with_name(f"{name}Proof.tla") for name in stems]
+    earlier = (file for file in files if is_generated_file(file) and not _is_for_other_model(file, model))
+    free = (file for file in files if not file.exists())
+    return next(chain(earlier, free), files[-1])
+
+
+def _is_for_other_model(file: Path, model: Path) -> bool:
+    """Whether a generated module belongs to another configuration that still exists."""
+    from tlaverify.check.proofs.recipe import recipe_of
+
+    named = recipe_of(file.read_text(encoding="utf-8", errors="replace")).values("--config")
+    if not named:  # then it belongs to the module after which it is named
+        return not file.stem.startswith(re.sub(r"\W", "_", model.stem))
+    own = file.parent / named[0]
+    return own.exists() and own.resolve() != model.resolve()
 
 
 def is_generated_file(file: Path) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -335,7 +335,7 @@ class _ModuleRepairer:
             if not has_theorem_of(version, found := bench.read(text)):
                 self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
                 before = {a.name for a in version.module.assumes}
-                version = add_theorem(bench, version, theorem_name(name), text, protected)
+                version = self._add_check(version, name, text, protected)
                 added = (f"added ASSUME {a.name}" for a in version.module.assumes if a.name not in before)
                 version = Version(version.text, version.snapshot, (*version.changes, *added))
         if self._options.proofs or "--property" in recipe.words or "--spec" in recipe.words:
@@ -352,7 +352,7 @@ class _ModuleRepairer:
                 if (proof := self._search(_without_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
-                    version = add_theorem(bench, version, theorem_name(check.name), proof, protected)
+                    version = self._add_check(version, check.name, proof, protected)
         return version
 
     def _search(self, text: str, name: str, hints: Sequence[str], final: bool = True) -> str | None:
@@ -406,6 +406,16 @@ class _ModuleRepairer:
             self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
             return None
         return text_of(proof, workspace, bench.prover)
+
+    def _add_check(self, version: Version, name: str, proof: str, protected: Set[str]) -> Version:
+        """Add the theorem for a check.  If the Toolbox's module defines the check, extend that, too."""
+        for text in dict.fromkeys((version.text, self._with_own_model(version.text))):
+            base = self._bench.read(text, version.changes)
+            larger = add_theorem(self._bench, base, theorem_name(name), proof, protected)
+            if larger.succeeds(version):
+                return larger
+        self._note(f"the theorem for {name} could not be added")
+        return version
 
     def _with_own_model(self, text: str) -> str:
         """Extend the module of the model for which the proof was generated, so that a search can use it."""

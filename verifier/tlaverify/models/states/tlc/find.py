@@ -25,7 +25,8 @@ def toolbox_specification(module: Path) -> str | None:
     """The user's specification, if the TLA+ Toolbox has generated this module for a model of it."""
     text = _COMMENT.sub(" ", _text(module)) if module.stem == "MC" and module.is_file() else ""
     found = _EXTENDS.search(text) if TOOLBOX_NAME.search(text) else None
-    return found[1].split(",")[0].strip() if found else None
+    names = (name.strip() for name in found[1].split(",")) if found else ()
+    return next((name for name in names if module.with_name(f"{name}.tla").is_file()), None)
 
 
 def configurations_of(file: Path) -> Iterator[Path]:
