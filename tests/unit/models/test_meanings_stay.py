@@ -123,6 +123,27 @@ def test_the_proof_for_a_toolbox_model_extends_the_specification(folder: Folder)
     assert "[]inv_170000000000003000" in text_of("PairProof.tla") and "OkHolds" in text_of("PairProof.tla")
 
 
+@pytest.mark.slow
+def test_a_toolbox_model_may_have_any_name(folder: Folder) -> None:
+    folder.module("Bit", "CONSTANT N\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\nOk == x \\in {0, 1}")
+    settings = "SPECIFICATION Spec CONSTANT N <- const_170000000000002000 INVARIANT Ok"
+    folder.module("Small", "EXTENDS Bit\nconst_170000000000002000 == 3", settings)
+    assert folder.verify("infer Small.tla --write") == 0
+    assert "EXTENDS Bit," in text_of("BitProof.tla")
+
+
+@pytest.mark.slow
+def test_the_proof_of_another_model_is_never_replaced(folder: Folder) -> None:
+    body = "VARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\nOk == x \\in {0, 1}"
+    for name in ("Bit", "BitModel"):
+        folder.module(name, body, "SPECIFICATION Spec INVARIANT Ok")
+    folder.module("BitProof", "EXTENDS Bit")
+    assert folder.verify("infer BitModel.tla --write") == 0
+    proof = text_of("BitModelProof.tla")
+    assert folder.verify("infer Bit.tla --write") != 0
+    assert text_of("BitModelProof.tla") == proof
+
+
 def test_two_models_with_one_name(folder: Folder) -> None:
     for name, top in (("one", 3), ("two", 4)):
         body = f"VARIABLE x\nNext == x' = (x + 1) % {top}\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in 0..3"

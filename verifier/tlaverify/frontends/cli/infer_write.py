@@ -25,7 +25,11 @@ if TYPE_CHECKING:
 
 
 def proof_file(module: Path, flags: InferFlags) -> Path | None:
-    """The file to write.  The default is ``QueueProof.tla`` beside ``Queue.cfg``, unless that is taken."""
+    """The file to write.  The default is ``QueueProof.tla`` beside ``Queue.cfg``, unless that is taken.
+
+    The proof for a Toolbox model is named after the user's specification.  Raises UsageProblem if all names
+    are taken.
+    """
     if flags.write is None or not flags.write.is_dir():
         return flags.write
     model = flags.config or next(configurations_of(module), module)
@@ -34,7 +38,9 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
     files = [model.with_name(f"{name}Proof.tla") for name in stems]
     earlier = (file for file in files if is_generated_file(file) and not _is_for_other_model(file, model))
     free = (file for file in files if not file.exists())
-    return next(chain(earlier, free), files[-1])
+    if (chosen := next(chain(earlier, free), None)) is None:
+        raise UsageProblem(f"{files[-1]} exists, and is not this model's proof; name a file: --write FILE")
+    return chosen
 
 
 def _is_for_other_model(file: Path, model: Path) -> bool:

@@ -23,8 +23,9 @@ TOOLBOX_NAME: Final = re.compile(r"\b[a-z_]+_\d{13,}\b")
 
 def toolbox_specification(module: Path) -> str | None:
     """The user's specification, if the TLA+ Toolbox has generated this module for a model of it."""
-    text = _COMMENT.sub(" ", _text(module)) if module.stem == "MC" and module.is_file() else ""
-    found = _EXTENDS.search(text) if TOOLBOX_NAME.search(text) else None
+    text = _COMMENT.sub(" ", _text(module)) if module.is_file() else ""
+    is_generated = TOOLBOX_NAME.search(text) and "VARIABLE" not in text
+    found = _EXTENDS.search(text) if is_generated else None
     names = (name.strip() for name in found[1].split(",")) if found else ()
     return next((name for name in names if module.with_name(f"{name}.tla").is_file()), None)
 
