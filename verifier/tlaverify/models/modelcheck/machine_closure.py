@@ -5,6 +5,8 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import canonical, conjuncts
@@ -23,20 +25,12 @@ def looks_machine_closed(instance: Instance) -> bool:
     def is_listed(action: Term, around: tuple[Bound, ...]) -> bool:
         return all(_closed_form(a, around) in listed for a in disjuncts(action, definitions, system.place))
 
-    def is_closed(formula: Term, around: tuple[Bound, ...]) -> bool:
-        inner = unfold_head(formula, definitions)
-        if isinstance(inner, Bind):
-            bounds, body = open_bind(inner)
-            return inner.binder is Binder.FORALL and is_closed(body, (*around, *bounds))
-        if is_builtin(inner, "/\\"):
-            return all(is_closed(part, around) for part in inner.args)
-        if not is_builtin_of(inner, ("WF_", "SF_")):
-            return False
+    def is_closed(action: Term, around: tuple[Bound, ...]) -> bool:
         # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
-        steps = [part for part in conjuncts(inner.args[1]) if mentions_next(part, definitions)]
-        return is_listed(inner.args[1], around) or (len(steps) == 1 and is_listed(steps[0], around))
+        steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
+        return is_listed(action, around) or (len(steps) == 1 and is_listed(steps[0], around))
 
-    return all(is_closed(formula, ()) for formula in system.fairness)
+    return _all_fair_actions(instance, is_closed)
 
 
 def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
@@ -49,15 +43,24 @@ def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
     def names(relation: Term) -> set[Symbol | Term]:
         return {action_name(action.formula) for action in disjuncts(relation, definitions, system.place)}
 
-    def is_named(formula: Term) -> bool:
-        inner = unfold_head(formula, definitions)
-        if isinstance(inner, Bind):
-            return inner.binder is Binder.FORALL and is_named(inner.body)
-        if is_builtin(inner, "/\\"):
-            return all(map(is_named, inner.args))
-        return is_builtin_of(inner, ("WF_", "SF_")) and names(inner.args[1]) <= names(system.next)
+    listed = names(system.next)
+    is_named = _all_fair_actions(instance, lambda action, _: names(action) <= listed)
+    return is_named or looks_machine_closed(instance)
 
-    return all(map(is_named, system.fairness)) or looks_machine_closed(instance)
+
+def _all_fair_actions(instance: Instance, test: Callable[[Term, tuple[Bound, ...]], bool]) -> bool:
+    """Whether all temporal conjuncts are WF or SF, and each action passes with the bounds around it."""
+
+    def passes(formula: Term, around: tuple[Bound, ...]) -> bool:
+        inner = unfold_head(formula, instance.own_definitions)
+        if isinstance(inner, Bind):
+            bounds, body = open_bind(inner)
+            return inner.binder is Binder.FORALL and passes(body, (*around, *bounds))
+        if is_builtin(inner, "/\\"):
+            return all(passes(part, around) for part in inner.args)
+        return is_builtin_of(inner, ("WF_", "SF_")) and test(inner.args[1], around)
+
+    return all(passes(formula, ()) for formula in instance.system.fairness)
 
 
 def action_name(action: Term) -> Symbol | Term:
