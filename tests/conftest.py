@@ -22,6 +22,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
 _LIVE_BLOCKS = [0]
+"""The number of allocated blocks after the last garbage collection."""
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.

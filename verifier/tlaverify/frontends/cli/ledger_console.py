@@ -68,7 +68,7 @@ class FullGateObserver(BriefGateObserver):
 
     def on_read(self, project: Project) -> None:
         self.warn(project.diagnostics)
-        self._proofs = ConsoleObserver(self._settings, self._console, True)  # proved theorems are folded
+        self._proofs = ConsoleObserver(self._settings, self._console, folded=True)
 
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         return self._proofs.watch(batch)

@@ -181,6 +181,7 @@ class FactSelection:
         if self._strengthen(target, action):
             return True
         if target == self._goal:  # it cannot be dropped, so it is worth more tries
+            # Each try draws new states; two of them splice a state with itself.
             return any(self._strengthen(target, action, repeat) for repeat in (True, False, True))
         # The goal may exclude all spliced counterexamples, but not those with values that no walk has.
         self._assumed = []
