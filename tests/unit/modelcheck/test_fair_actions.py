@@ -34,6 +34,23 @@ Small == x < 10"""
     assert check(tmp_path, body, "CONSTRAINT Small") == 10
 
 
+@pytest.mark.parametrize("fair", [r"x >= 0 /\ Go(1)", "x' = x + 1"])
+@pytest.mark.parametrize(
+    ("formula", "code"),
+    [("~<>(x = 3)", 11), ("~<>(x = 10)", 11), (r"\A k \in {3} : [][x' # k]_x", 11), ("~<>(x = -1)", 0)],
+)
+def test_a_constraint_that_cuts_off_all_fair_behaviours_hides_no_bad_state(
+    tmp_path: Path, fair: str, formula: str, code: int, capsys: pytest.CaptureFixture[str]
+) -> None:
+    body = rf"""VARIABLE x
+Go(n) == x' = x + n
+Spec == x = 0 /\ [][\E n \in {{1, 2}} : Go(n)]_x /\ WF_x({fair})
+P == {formula}
+Small == x < 10"""
+    assert check(tmp_path, body, "CONSTRAINT Small") == code
+    assert ("violated if the trace has a fair continuation" in capsys.readouterr().out) == bool(code)
+
+
 def test_a_state_without_a_fair_continuation_is_no_violation(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Go(a, b) == x = a /\ x' = b

@@ -21,22 +21,25 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.split import split_property, state_predicates
+from tlaverify.models.modelcheck.split import SplitProperty, split_property, state_predicates
 from tlaverify.models.modelcheck.step_tests import StepTest, StepTests
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, fairness_of, negated
 from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 
+_HAS_FAIR_CONTINUATION: Final = "the trace has a fair continuation"
+
 
 @dataclass(frozen=True, slots=True)
 class PartialCheck:
-    """A part of a check that single states or steps decide."""
+    """A part of a check that single states or steps decide.  For ``tentative`` see ``SplitProperty``."""
 
     check: Check
     atom: StepAtom
     holds: StepTest
     holds_in_all: Callable[[Sequence[int]], bool]
+    tentative: bool
 
 
 class Checks:
@@ -71,6 +74,8 @@ class Checks:
         """For each property, the formula of the behaviours that violate its liveness part."""
         self.predicates: dict[Check, list[StepAtom]] = {}
         """For each property, the state predicates in its liveness part."""
+        self.tentative: dict[Check, Finding] = {}
+        """The traces that violate a property if they have a fair continuation."""
         self.failures = 0
         self.incomplete = ""
         """Why successors are missing although the exploration goes on."""
@@ -92,30 +97,35 @@ class Checks:
             self._add_always(check, StepAtom(formula, (), positive=False))
         else:
             parts = split_property(instance, formula)
-            self.initial_tests += (self._new_test(check, atom) for atom in parts.initial)
-            for atom in parts.always:
-                self._add_always(check, atom)
+            self._add_safety(check, parts, tentative=False)
+            if parts.tentative:
+                self._add_safety(check, parts.tentative, tentative=True)
             if parts.rest:
                 self.liveness[check] = both([negated(both(parts.rest)), fairness_of(instance)])
                 self.predicates[check] = [*dict.fromkeys(state_predicates(instance, parts.rest))]
                 for predicate in self.predicates[check]:  # report at once what cannot be compiled
                     self.tests(predicate)
 
-    def _add_always(self, check: Check, atom: StepAtom) -> None:
+    def _add_safety(self, check: Check, parts: SplitProperty, tentative: bool) -> None:
+        self.initial_tests += (self._new_test(check, atom, tentative) for atom in parts.initial)
+        for atom in parts.always:
+            self._add_always(check, atom, tentative)
+
+    def _add_always(self, check: Check, atom: StepAtom, tentative: bool = False) -> None:
         instance = self._model.instance
         if instance.reads(atom.term).after:
-            self.step_tests.append(self._new_test(check, atom))
+            self.step_tests.append(self._new_test(check, atom, tentative))
             return
         # Most conjuncts of an invariant read few variables, so their results are found in the cache.
         for term in all_conjuncts(atom.term, instance.own_definitions) if atom.positive else (atom.term,):
-            self.state_tests.append(self._new_test(check, replace(atom, term=term)))
+            self.state_tests.append(self._new_test(check, replace(atom, term=term), tentative))
 
-    def _new_test(self, check: Check, atom: StepAtom) -> PartialCheck:
+    def _new_test(self, check: Check, atom: StepAtom, tentative: bool) -> PartialCheck:
         if atom.positive:
             formula = self._space.invariant(atom.term, atom.bindings)
-            return PartialCheck(check, atom, formula.value, formula.holds_in_all)
+            return PartialCheck(check, atom, formula.value, formula.holds_in_all, tentative)
         holds = self.tests(atom)
-        return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)))
+        return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)), tentative)
 
     @property
     def wanted(self) -> bool:
@@ -143,15 +153,25 @@ class Checks:
                 continue
             assert test.check.formula is not None
             keys = [*self._graph.path(parent), after]
-            self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
+            violation = self.violation(keys, test.check.formula, test.atom)
+            if test.tentative:
+                trace = replace(violation.trace, given=(*violation.trace.given, _HAS_FAIR_CONTINUATION))
+                conditional = replace(violation, trace=trace, certain=False)
+                self.tentative.setdefault(test.check, self._finding(conditional))
+                self._drop_tests(lambda t: t.tentative and t.check in self.tentative)
+            else:
+                self.violate(test.check, violation)
 
     def _close(self, check: Check, finding: Finding) -> None:
         self.findings.setdefault(check, finding)
         self.open.pop(check, None)
         self.liveness.pop(check, None)
-        self.initial_tests = [t for t in self.initial_tests if t.check != check]
-        self.state_tests = [t for t in self.state_tests if t.check != check]
-        self.step_tests = [t for t in self.step_tests if t.check != check]
+        self._drop_tests(lambda t: t.check == check)
+
+    def _drop_tests(self, is_done: Callable[[PartialCheck], bool]) -> None:
+        self.initial_tests = [t for t in self.initial_tests if not is_done(t)]
+        self.state_tests = [t for t in self.state_tests if not is_done(t)]
+        self.step_tests = [t for t in self.step_tests if not is_done(t)]
 
     def give_up(self, check: Check, error: NotExplored) -> None:
         self._close(check, not_checked(self._coverage(), error))
@@ -165,11 +185,12 @@ class Checks:
         return replace(violation, shortest=False) if self._graph.walk else violation
 
     def violate(self, check: Check, violation: Violation) -> None:
+        self._report(check, self._finding(violation))
+
+    def _finding(self, violation: Violation) -> Finding:
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
         reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
-        self._report(
-            check, Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
-        )
+        return Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
 
     def _report(self, check: Check, finding: Finding) -> None:
         self._reported = True

@@ -32,11 +32,22 @@ class SplitProperty:
     initial  the predicates about the initial states.
     always   the predicates and actions that all states or steps must satisfy.
     rest     the formulas that only a whole fair behaviour can violate.
+    tentative  the safety parts of ``rest``.  A trace violates them only if it has a fair continuation.
     """
 
     initial: list[StepAtom] = field(default_factory=list)
     always: list[StepAtom] = field(default_factory=list)
     rest: list[Ltl] = field(default_factory=list)
+    tentative: SplitProperty | None = None
+
+    def add(self, formula: Ltl) -> None:
+        for part in operands(formula, "and"):
+            if isinstance(part, StepAtom):
+                self.initial.append(part)
+            elif isinstance(body := under(part, "always"), StepAtom):
+                self.always.append(body)
+            else:
+                self.rest.append(part)
 
 
 def split_property(instance: Instance, formula: Term) -> SplitProperty:
@@ -51,16 +62,12 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
         if _has_bare_action(instance, whole):
             raise NotExplored("it has an action outside [][A]_v and <><<A>>_v")
         written_as_safety = isinstance(whole, StepAtom) or is_builtin(conjunct, "[]")
-        if not written_as_safety and not is_fair_only_to_actions_of_next(instance):
+        if written_as_safety or is_fair_only_to_actions_of_next(instance):
+            parts.add(whole)
+        else:
             parts.rest.append(whole)
-            continue
-        for part in operands(whole, "and"):
-            if isinstance(part, StepAtom):
-                parts.initial.append(part)
-            elif isinstance(body := under(part, "always"), StepAtom):
-                parts.always.append(body)
-            else:
-                parts.rest.append(part)
+            parts.tentative = parts.tentative or SplitProperty()
+            parts.tentative.add(whole)
     if any(_has_action_outside_limits(instance, part) for part in parts.rest):
         instance.note_departure(NESTED_ACTION)
     if parts.rest and not instance.reads(formula).now:
