@@ -48,7 +48,17 @@ Spec == x = 0 /\ [][\E n \in {{1, 2}} : Go(n)]_x /\ WF_x({fair})
 P == {formula}
 Small == x < 10"""
     assert check(tmp_path, body, "CONSTRAINT Small") == code
-    assert ("violated if the trace has a fair continuation" in capsys.readouterr().out) == bool(code)
+    assert ("a trace violates it" in capsys.readouterr().out) == bool(code)
+
+
+@pytest.mark.slow
+def test_a_proof_shows_that_a_bad_trace_has_no_continuation(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Spec == x = 0 /\ [][x' = x + 1]_x /\ [](x # 3)
+P == ~<>(x = 3)
+Small == x < 10"""
+    assert check(tmp_path, body, "CONSTRAINT Small") == 11
+    assert run(["infer", str(tmp_path / "M.tla"), "--jobs", "1"]) == 0
 
 
 def test_a_state_without_a_fair_continuation_is_no_violation(tmp_path: Path) -> None:

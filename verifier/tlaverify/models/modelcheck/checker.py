@@ -162,9 +162,10 @@ class ModelChecker:
             return Finding(Status.NOT_CHECKED, coverage, reason=coverage.stopped or "no state was explored")
         if check.kind in (CheckKind.POSSIBLE, CheckKind.POSTCONDITION):
             return self._at_the_end(check, coverage)
-        if check in self._checks.tentative and (coverage.constraints or not coverage.complete):
+        if check in self._checks.false_if_fair and (coverage.constraints or not coverage.complete):
             # The search for lassos has found no fair continuation, but it has not seen all states.
-            return replace(self._checks.tentative[check], coverage=coverage)
+            reason = "a trace violates it, unless fairness rules that out; omit fairness to see the trace"
+            return Finding(Status.NOT_CHECKED, coverage, reason=reason)
         if check in self._checks.liveness and coverage.constraints and coverage.complete:
             return Finding(Status.WITHIN_CONSTRAINT, coverage)
         if coverage.complete:

@@ -28,8 +28,6 @@ from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 
-_HAS_FAIR_CONTINUATION: Final = "the trace has a fair continuation"
-
 
 @dataclass(frozen=True, slots=True)
 class PartialCheck:
@@ -74,8 +72,8 @@ class Checks:
         """For each property, the formula of the behaviours that violate its liveness part."""
         self.predicates: dict[Check, list[StepAtom]] = {}
         """For each property, the state predicates in its liveness part."""
-        self.tentative: dict[Check, Finding] = {}
-        """The traces that violate a property if they have a fair continuation."""
+        self.false_if_fair: set[Check] = set()
+        """The properties that some trace violates if it has a fair continuation."""
         self.failures = 0
         self.incomplete = ""
         """Why successors are missing although the exploration goes on."""
@@ -151,16 +149,13 @@ class Checks:
             if test.check.kind is CheckKind.POSSIBLE:
                 self._close(test.check, Finding(Status.WITNESSED, self._coverage()))
                 continue
+            if test.tentative:
+                self.false_if_fair.add(test.check)
+                self._drop_tests(lambda t: t.tentative and t.check in self.false_if_fair)
+                continue
             assert test.check.formula is not None
             keys = [*self._graph.path(parent), after]
-            violation = self.violation(keys, test.check.formula, test.atom)
-            if test.tentative:
-                trace = replace(violation.trace, given=(*violation.trace.given, _HAS_FAIR_CONTINUATION))
-                conditional = replace(violation, trace=trace, certain=False)
-                self.tentative.setdefault(test.check, self._finding(conditional))
-                self._drop_tests(lambda t: t.tentative and t.check in self.tentative)
-            else:
-                self.violate(test.check, violation)
+            self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
 
     def _close(self, check: Check, finding: Finding) -> None:
         self.findings.setdefault(check, finding)
@@ -185,12 +180,11 @@ class Checks:
         return replace(violation, shortest=False) if self._graph.walk else violation
 
     def violate(self, check: Check, violation: Violation) -> None:
-        self._report(check, self._finding(violation))
-
-    def _finding(self, violation: Violation) -> Finding:
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
         reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
-        return Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
+        self._report(
+            check, Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
+        )
 
     def _report(self, check: Check, finding: Finding) -> None:
         self._reported = True
