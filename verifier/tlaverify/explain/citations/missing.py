@@ -1,7 +1,7 @@
 """Suggest uncited facts and definitions with which a step can be proved.
 
-Usually a single citation is missing.  So each addition is first tried alone, then all together.  From a
-successful set, the unneeded additions are removed.  Facts with the same name are cited together.
+Usually a single citation is missing.  So each addition is first tried alone, and only then does
+``find_additions`` try sets of them.  Facts with the same name are cited together.
 
 All queries have the small budget ``QUICK``, which counts solver resources.  The result is only a suggestion;
 the step's verdict does not change.
@@ -13,6 +13,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from tlaverify.explain.citations.additions import (
+    Addition,
+    Prover,
+    definitions_around,
+    find_additions,
+    minimal_additions,
+    with_additions,
+)
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -21,9 +29,6 @@ from tlaverify.language.semantics.printing import called
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.schedule.options import Options
-
-Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
-"""Whether each obligation is proved, in the order given."""
 
 Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
 """Returns the status, such as "refuted" or "omitted", of each added fact that has a problem."""
@@ -81,10 +86,6 @@ def unused_assumptions_message(names: Iterable[str]) -> str:
     return f"the assumptions of {' and '.join(steps)} are not used: cite {', '.join(steps)}"
 
 
-Addition = Hypothesis | Symbol
-"""A fact to cite, or an operator whose definition to expand."""
-
-
 def missing_citations(
     obligation: Obligation, proved: Prover, judge: Judge | None = None
 ) -> MissingCitations | None:
@@ -96,8 +97,8 @@ def missing_citations(
         near, far, reached = definitions_around(with_additions(obligation, obligation.unused_assumptions))
         facts = _facts(obligation, reached)
         pool: list[Addition] = [*near, *facts[: _MAX_CANDIDATES - len(near)], *far]
-        found = _first_sufficient(obligation, pool[:_MAX_CANDIDATES], proved) or _sufficient_set(
-            obligation, near, far, facts, proved
+        found = _first_sufficient(obligation, pool[:_MAX_CANDIDATES], proved) or find_additions(
+            obligation, facts, proved, thorough=True
         )
         if found is None:
             return None
@@ -220,53 +221,6 @@ def _by_name(pool: Iterable[Addition]) -> list[list[Addition]]:
     return list(groups.values())
 
 
-def _sufficient_set(
-    obligation: Obligation,
-    near: Sequence[Symbol],
-    far: Sequence[Symbol],
-    facts: Sequence[Hypothesis],
-    proved: Prover,
-) -> list[Addition] | None:
-    """Find additions that suffice together: try a few large sets, and minimise the first that succeeds."""
-    groups: list[list[Addition]] = [[*near], [*facts], [*near, *facts], [*near, *far], [*near, *far, *facts]]
-    groups = [lot for i, lot in enumerate(groups) if len(lot) > 1 and lot not in groups[:i]]
-    for lot, enough in zip(groups, proved([with_additions(obligation, lot) for lot in groups]), strict=True):
-        if enough:
-            return minimal_additions(obligation, lot, proved)
-    return None
-
-
-def minimal_additions(obligation: Obligation, pool: list[Addition], proved: Prover) -> list[Addition]:
-    """Remove additions that are not needed: first halves of the set, then quarters, and so on."""
-    kept, size = pool, len(pool) // 2
-    while size:
-        parts = [kept[i : i + size] for i in range(0, len(kept), size)]
-        tries = [[a for a in kept if a not in part] for part in parts]
-        answers = proved([with_additions(obligation, t) for t in tries])
-        unused = [a for part, ok in zip(parts, answers, strict=True) if ok for a in part]
-        rest = [a for a in kept if a not in unused]
-        if unused and rest and proved([with_additions(obligation, rest)])[0]:
-            kept = rest
-        elif unused:
-            kept = next(t for t, ok in zip(tries, answers, strict=True) if ok)
-            continue
-        size = min(size // 2, len(kept) // 2) if size > 1 else 0
-    return kept
-
-
-def with_additions(obligation: Obligation, additions: Sequence[Addition]) -> Obligation:
-    """The obligation with additional usable facts and visible definitions."""
-    symbols = frozenset(a for a in additions if isinstance(a, Symbol))
-    facts = tuple(a for a in additions if isinstance(a, Hypothesis))
-    return replace(
-        obligation,
-        hypotheses=(*facts, *obligation.hypotheses),
-        hidden=tuple(h for h in obligation.hidden if h not in facts),
-        around=tuple(h for h in obligation.around if h not in facts),
-        visible=obligation.visible | symbols,
-    )
-
-
 def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:
     """The unused facts, the most relevant first: steps of the proof from the last one, then facts of modules.
 
@@ -285,28 +239,3 @@ def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:
         )
     ]
     return [*steps, *sorted(others, key=lambda h: not h.is_assumption)]
-
-
-def definitions_around(obligation: Obligation) -> tuple[list[Symbol], list[Symbol], set[Symbol]]:
-    """Return two lists of unexpanded definitions that can be named here, and all symbols in use.
-
-    The obligation mentions the definitions in the first list; their bodies mention those in the second.
-    """
-    near: dict[Symbol, None] = {}
-    far: dict[Symbol, None] = {}
-    seen: set[Symbol] = set()
-    stated = (obligation.goal, *(h.statement for h in obligation.hypotheses))
-    todo = [(s, True) for term in terms_of(stated) for s in symbols_in(term)]
-    while todo:
-        symbol, direct = todo.pop(0)
-        if symbol in seen:
-            continue
-        seen.add(symbol)
-        definition = obligation.definitions.get(symbol)
-        if symbol.kind is not Kind.DEFINED or definition is None:
-            continue
-        if symbol not in obligation.visible and called(symbol, obligation.names):
-            (near if direct else far)[symbol] = None
-            direct = False
-        todo.extend((s, direct) for s in symbols_in(definition.body))
-    return list(near), list(far), seen

@@ -11,18 +11,16 @@ A BY list only affects its own step.  So all leaf proofs are shortened at the sa
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 
+from tlaverify.explain.citations.additions import Prover
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit, Unit
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import generate
 from tlaverify.obligations.outline import step_names
-
-Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
-"""Whether each obligation is proved, in the order given."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,8 @@ from lsprotocol import types
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.write import has_proof, node_of
-from tlaverify.explain.citations.missing import MissingCitations, definitions_around
+from tlaverify.explain.citations.additions import definitions_around
+from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.apply import edit_of
 from tlaverify.frontends.lsp.arguments import check_command, lines_of
 from tlaverify.frontends.lsp.fixes import added_citations, changed_lines, edits_of_names, leaf_proof

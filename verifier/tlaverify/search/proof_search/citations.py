@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.explain.citations.missing import Addition, definitions_around, with_additions
+from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation

@@ -19,6 +19,7 @@ from tlaverify.check.proofs.draft import (
     steps_at,
 )
 from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.explain.citations.additions import worth_expanding
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
@@ -31,7 +32,6 @@ from tlaverify.search.proof_search.citations import PRAGMAS, Premises, Sufficien
 from tlaverify.search.proof_search.facts import Citable, citable_facts
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import Minimiser
-from tlaverify.search.proof_search.premise_selection import worth_expanding
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import is_recursive, terms_assumed

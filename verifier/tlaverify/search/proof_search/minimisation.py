@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.explain.citations.missing import (
+from tlaverify.explain.citations.additions import (
     Addition,
     definitions_around,
     minimal_additions,

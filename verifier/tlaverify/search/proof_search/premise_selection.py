@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cache
 from typing import Final, TypeAlias
 
-from tlaverify.explain.citations.missing import Addition, definitions_around
+from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
 from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import conjuncts, subterms
@@ -35,14 +35,6 @@ Selection: TypeAlias = tuple[Addition, ...]
 _SMALL_SELECTION: Final = 4
 _LARGE_SELECTION: Final = 12
 """Number of facts in the large selections."""
-
-
-def worth_expanding(definitions: Iterable[Symbol]) -> list[Symbol]:
-    """Drop Cardinality and IsFiniteSet from the definitions to expand.
-
-    The encodings add theorems about both (``encodings/cardinality.py``), which only apply to unexpanded uses.
-    """
-    return [d for d in definitions if d.scope != "FiniteSets"]
 
 
 def distinct(selections: Iterable[Selection]) -> list[Selection]:

@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.spelling import Spelling
-from tlaverify.explain.citations.missing import definitions_around, with_additions
+from tlaverify.explain.citations.additions import definitions_around, with_additions, worth_expanding
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import conjuncts
@@ -22,7 +22,7 @@ from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, Minimiser
-from tlaverify.search.proof_search.premise_selection import helpful_steps, worth_expanding
+from tlaverify.search.proof_search.premise_selection import helpful_steps
 from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
 from tlaverify.search.proof_search.shapes import implication
 

@@ -9,7 +9,7 @@ from difflib import SequenceMatcher
 from typing import Final
 
 from tlaverify.check.proofs.edit import ModuleEditor
-from tlaverify.explain.citations.missing import definitions_around
+from tlaverify.explain.citations.additions import definitions_around
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.printing import ONE_LINE, called, show

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.session.results import covers
-from tlaverify.explain.citations.missing import (
+from tlaverify.explain.citations.additions import (
     Addition,
     definitions_around,
-    minimal_additions,
+    find_additions,
     with_additions,
+    worth_expanding,
 )
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
-from tlaverify.kernel.term import Level, Symbol, Term
+from tlaverify.kernel.term import Level, Symbol
 from tlaverify.kernel.verdict import Refuted
-from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
@@ -26,7 +26,6 @@ from tlaverify.search.repair.workbench import Version, Workbench
 
 _SHARED: Final = 3
 """If this many steps of a theorem lack the same definitions, one USE serves them all."""
-_MAX_FACTS: Final = 12
 
 _Additions = Mapping[str, Sequence[Addition]]
 """What to cite, by the id of the step."""
@@ -41,7 +40,7 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
     known = names_in(*(d for c in citations for d in c.defs)).difference(new)
     found: dict[str, Sequence[Addition]] = {}
     for obligation in _leaves(version, bench.suspects(version)):
-        near = [s for s in _expandable(definitions_around(obligation)[0]) if s.name not in known]
+        near = [s for s in worth_expanding(definitions_around(obligation)[0]) if s.name not in known]
         stepwise = [s for s in near if s.level is Level.ACTION or s.name in new]
         lots = (list[Addition](hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
         if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
@@ -61,11 +60,10 @@ def add_citations(bench: Workbench, version: Version) -> Version:
             continue
         if (result := bench.result(obligation)).proved:
             continue
-        lots = _lots(
-            version, obligation, [*bench.suspects(version), *omitted], isinstance(result.verdict, Refuted)
-        )
-        if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
-            needed = minimal_additions(obligation, list(lot), bench.quickly)
+        unproved = [*bench.suspects(version), *omitted]
+        facts = [h for h in reversed(obligation.unused) if _holds(version, obligation, h, unproved)]
+        refuted = isinstance(result.verdict, Refuted)
+        if needed := find_additions(obligation, facts, bench.quickly, refuted):
             found[obligation.step] = [*found.get(obligation.step, ()), *needed]
     return _cited(bench, version, found)
 
@@ -75,12 +73,7 @@ def hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symb
     definitions = obligation.definitions
     used = (s for top in symbols for s in (top, *symbols_in(definitions[top].body, definitions)))
     hidden = (s for s in used if s in definitions and s not in obligation.visible)
-    return [s for s in dict.fromkeys(_expandable(hidden)) if called(s, obligation.names)]
-
-
-def _expandable(symbols: Iterator[Symbol] | Sequence[Symbol]) -> list[Symbol]:
-    """The symbols without those of FiniteSets, for which the solvers have axioms."""
-    return [s for s in symbols if s.scope != "FiniteSets"]
+    return [s for s in dict.fromkeys(worth_expanding(hidden)) if called(s, obligation.names)]
 
 
 def _leaves(version: Version, obligations: Sequence[Obligation]) -> list[Obligation]:
@@ -94,32 +87,6 @@ def _can_cite(obligation: Obligation, addition: Addition) -> bool:
         return addition in obligation.unused
     near, far, _ = definitions_around(obligation)
     return addition in near or addition in far
-
-
-def _lots(
-    version: Version, obligation: Obligation, unproved: Sequence[Obligation], refuted: bool
-) -> Iterator[Sequence[Addition]]:
-    """Growing sets of additions.  A counterexample expands all definitions, so only facts can exclude it."""
-    own = list(obligation.unused_assumptions)
-    near, far, reached = definitions_around(with_additions(obligation, own))
-    near, far = _expandable(near), [s for s in _expandable(far) if s.scope not in library_modules()]
-    citable = [
-        h for h in reversed(obligation.unused) if h not in own and _holds(version, obligation, h, unproved)
-    ]
-    related = [
-        h for h in citable if not isinstance(h.statement, Term) or reached & {*symbols_in(h.statement)}
-    ]
-    assumed = [h for h in related if h.name in {a.name for a in version.module.assumes}]
-    steps = [h for h in citable if h.name.startswith("<")][:_MAX_FACTS] if _is_structured(obligation) else []
-    theorems = [h for h in related if h not in assumed and not h.name.startswith("<")][:_MAX_FACTS]
-    lots: list[list[Addition]] = [] if refuted else [[*near], [*near, *far]]
-    for facts in ([*own, *assumed], [*own, *assumed, *steps], [*own, *assumed, *theorems]):
-        lots += [[*facts, *near], [*facts, *near, *far]] if facts else []
-    return (lot for i, lot in enumerate(lots) if lot and lot not in lots[:i])
-
-
-def _is_structured(obligation: Obligation) -> bool:
-    return "!<" in obligation.step
 
 
 def _holds(

@@ -13,7 +13,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import DraftStep, StepsProof
 from tlaverify.encodings.matching import match
-from tlaverify.explain.citations.missing import definitions_around
+from tlaverify.explain.citations.additions import definitions_around
 from tlaverify.kernel.binders import bind, open_bind, placeholder
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.sequent import Definition
