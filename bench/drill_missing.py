@@ -17,9 +17,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.explain.citations.missing import QUICK, MissingCitations, missing_citations
 from tlaverify.explain.citations.needed import NeededCitations, all_citations, with_citations
-from tlaverify.explain.citations.shorten import text_of
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import Program
@@ -49,14 +49,14 @@ class Deletion:
 
 def deletions(program: Program) -> Iterator[Deletion]:
     """Every way to take one citation out of the module."""
-    source = program.main.source
+    editor = ModuleEditor(program.main.source.text)
     for proof in all_citations(program.main):
         for i in proof.facts:
             shorter = replace(proof, facts=tuple(j for j in proof.facts if j != i))
-            yield Deletion(program, shorter, text_of(source, proof.node.facts[i]))
+            yield Deletion(program, shorter, editor.one_line(proof.node.facts[i]))
         for i in proof.defs:
             shorter = replace(proof, defs=tuple(j for j in proof.defs if j != i))
-            yield Deletion(program, shorter, "DEF " + text_of(source, proof.node.defs[i]))
+            yield Deletion(program, shorter, "DEF " + editor.one_line(proof.node.defs[i]))
 
 
 def drill(programs: Sequence[Program], count: int, seed: int, jobs: int, budget: float) -> tuple[int, int]:

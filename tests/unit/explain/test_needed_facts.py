@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations, with_citations
-from tlaverify.explain.citations.shorten import shorten_proofs
 from tlaverify.frontends.cli.start import run as verify
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.search.proof_search.shorten import shorten_proofs
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 

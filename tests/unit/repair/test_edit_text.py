@@ -34,6 +34,22 @@ def test_any_citations_can_be_removed(proof: str) -> None:
         assert names_in(after.tree) == {"TRUE"} | names_in(*items) - names_in(*gone)
 
 
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("BY A \\* why\n  DEF Gone", "BY A \\* why"),
+        ("BY A, \\* why\n  Gone", "BY A \\* why"),
+        ("BY A, (* one *) (* two *) Gone, B", "BY A (* one *) (* two *) , B"),
+    ],
+)
+def test_comments_stay_in_place_when_a_citation_is_removed(before: str, after: str) -> None:
+    editor = module(f"THEOREM TRUE {before}")
+    (theorem,) = editor.tree.units
+    assert isinstance(theorem, ast.Theorem) and isinstance(theorem.proof, ast.By)
+    gone = {id(x) for x in (*theorem.proof.facts, *theorem.proof.defs) if editor.source(x) == "Gone"}
+    assert editor.apply(editor.uncite(theorem.proof, gone)) == module(f"THEOREM TRUE {after}").text
+
+
 @pytest.mark.parametrize("new", ["x", "a_much_longer_name"])
 def test_a_renaming_keeps_the_structure_of_lists_and_spares_fields_and_comments(new: str) -> None:
     body = (

@@ -111,6 +111,10 @@ class ModuleEditor:
         has_bullet = any(isinstance(n, ast.Junction) and n.span.line == node.span.line for n in nodes(node))
         return text if has_bullet else text.lstrip()
 
+    def one_line(self, node: ast.Node) -> str:
+        """The node's ``source`` on one line, for a message."""
+        return " ".join(self.source(node).split())
+
     def quotation(self, node: ast.Expr) -> str:
         """The ``source`` of a formula; empty if it may be read differently in another place."""
         text = self.source(node)
@@ -147,14 +151,7 @@ class ModuleEditor:
 
     def remove_items(self, items: Sequence[ast.Node], gone: Collection[int]) -> Iterator[Edit]:
         """Remove the items with these indices, and their separators.  At least one item must remain."""
-        first = next(i for i in range(len(items)) if i not in gone)
-        if first:
-            yield self.replace(self.start(items[0]), self.start(items[first]))
-        for i in (i for i in gone if i > first):
-            start, end = self.end(items[i - 1]), self.end(items[i])
-            separator = end - len(self.code[start:end].lstrip())
-            commented = self.text[start:end] != self.code[start:end]
-            yield self.replace(separator if commented else start, end)
+        return (self.replace(start, end) for start, end in self._item_ranges(items, gone))
 
     def before(self, node: ast.Node, text: str) -> Edit:
         """Insert lines above a step or a unit, at its column, and above the comments that introduce it."""
@@ -206,16 +203,16 @@ class ModuleEditor:
         no_facts, no_defs = len(facts) == len(proof.facts), len(defs) == len(proof.defs)
         if no_facts and no_defs:
             return [self.replace(self.start(proof), self.end(proof), "OBVIOUS")]
-        edits: list[Edit] = []
+        ranges: list[tuple[int, int]] = []
         if facts and no_facts:
-            edits.append(self.replace(self.start(proof.facts[0]), self._def_keyword(proof)))
+            ranges.append((self.start(proof.facts[0]), self._def_keyword(proof)))
         elif facts:
-            edits += self.remove_items(proof.facts, facts)
+            ranges += self._item_ranges(proof.facts, facts)
         if defs and no_defs:
-            edits.append(self.replace(self.end(proof.facts[-1]), self.end(proof)))
+            ranges.append((self.end(proof.facts[-1]), self.end(proof)))
         elif defs:
-            edits += self.remove_items(proof.defs, defs)
-        return edits
+            ranges += self._item_ranges(proof.defs, defs)
+        return [edit for start, end in ranges for edit in self._erase_code(start, end)]
 
     def prove(self, node: ast.Theorem | ast.Step, draft: Draft) -> Edit:
         """Give a theorem or step the draft as its proof."""
@@ -258,6 +255,24 @@ class ModuleEditor:
             if shift and text.strip() and not inside:
                 blanks = len(text) - len(text.lstrip(" "))
                 yield Edit(at, at + min(blanks, max(0, -shift)), " " * max(0, shift))
+
+    def _item_ranges(self, items: Sequence[ast.Node], gone: Collection[int]) -> Iterator[tuple[int, int]]:
+        """The offsets of the items with these indices, each with a separator."""
+        first = next(i for i in range(len(items)) if i not in gone)
+        if first:
+            yield self.start(items[0]), self.start(items[first])
+        for i in (i for i in gone if i > first):
+            start, end = self.end(items[i - 1]), self.end(items[i])
+            separator = end - len(self.code[start:end].lstrip())
+            commented = self.text[start:end] != self.code[start:end]
+            yield separator if commented else start, end
+
+    def _erase_code(self, start: int, end: int) -> Iterator[Edit]:
+        """Remove a range, but leave its comments in their places, with the space around them."""
+        for first, last in [(a, b) for a, b in self._comments if start <= a < end]:
+            yield Edit(start, start + len(self.text[start:first].rstrip()))
+            start = end - len(self.text[last:end].lstrip())
+        yield self.replace(start, end)
 
     def _append(self, items: Sequence[ast.Node], text: str) -> Edit:
         last = items[-1]

@@ -15,6 +15,7 @@ from tlaverify.check.session.exits import exit_for
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 
 if TYPE_CHECKING:
+    from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.project import SelectedModule
     from tlaverify.explain.citations.needed import NeededCitations
     from tlaverify.kernel.diagnostic import Diagnostic
@@ -37,15 +38,14 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     A step stays as it is if it is not proved, or proved from contradictory facts.
     """
     from tlaverify.api.documents.project import list_unanswered
-    from tlaverify.check.session.contexts import contradictory_steps
-    from tlaverify.check.session.shorter_proofs import ShorterProofs
+    from tlaverify.check.proofs.edit import ModuleEditor
+    from tlaverify.check.session.prove import Prover
     from tlaverify.check.session.suggestions import explain_failure
-    from tlaverify.explain.citations.needed import needed_citations
     from tlaverify.frontends.cli.prove import caches_of, options_of
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
     from tlaverify.report.document import Document, next_steps
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+    from tlaverify.search.proof_search.shorten import minimise_steps
 
     example = "a module, a theorem, a step or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
@@ -53,32 +53,27 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     caches = caches_of(settings, options, console)
     cache = caches.outcomes if caches is not None else None
 
-    pool = WorkerPool(options, cache)
-    proofs = ShorterProofs(options, pool, cache)
     failed: list[str] = []
     absurd: dict[str, Diagnostic] = {}
     documents: list[dict[str, object]] = []
     total = unused = 0
     done = 0
-    with pool, suppress(KeyboardInterrupt):
+    with Prover(options, cache) as prover, suppress(KeyboardInterrupt):
         for module in project.modules:
             chosen = [o for t in module.theorems for o in t.obligations]
             if module.info is None or module.program is None or not chosen:
                 done += 1
                 continue
-            bad = {o.step: o.id for o, ok in zip(chosen, proofs.thorough(chosen), strict=True) if not ok}
-            failed += bad.values()
-            proved = [o for o in chosen if o.step not in bad]
-            contradictory = contradictory_steps(module, proved, options, pool)
-            absurd |= contradictory
-            steps = {o.step for o in proved} - {o.step for o in proved if o.id in contradictory}
-            found = needed_citations(module.info, module.program, steps, proofs.quick, proofs.thorough)
-            if flags.write and any(n.unused for n in found):
-                _write(module, found)
-            for needed in found:
+            found = minimise_steps(module, chosen, prover)
+            failed += found.failed
+            absurd.update(found.contradictory)
+            if flags.write and any(n.unused for n in found.needed):
+                _write(module, found.needed)
+            editor = ModuleEditor(module.info.source.text)
+            for needed in found.needed:
                 total += len(needed.node.facts) + len(needed.node.defs)
                 unused += needed.unused
-                documents.append(_object(module, needed))
+                documents.append(_object(module, editor, needed))
                 if needed.unused:
                     console.lines(_lines(documents[-1]))
             done += 1
@@ -126,21 +121,18 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 command = with_flags(MinimiseFlags, verify_minimise, "SELECTOR", "MODULE, FILE, MODULE!THEOREM!<1>2 ...")
 
 
-def _object(module: SelectedModule, needed: NeededCitations) -> dict[str, object]:
-    from tlaverify.explain.citations.shorten import text_of
-
-    assert module.info is not None
-    source, node = module.info.source, needed.node
+def _object(module: SelectedModule, editor: ModuleEditor, needed: NeededCitations) -> dict[str, object]:
+    node = needed.node
     return {
         "step": needed.step,
         "path": str(module.path),
         "line": node.span.line,
         "column": node.span.column,
         "only": node.only,
-        "facts": [text_of(source, node.facts[i]) for i in needed.facts],
-        "definitions": [text_of(source, node.defs[i]) for i in needed.defs],
-        "spare_facts": [text_of(source, f) for i, f in enumerate(node.facts) if i not in needed.facts],
-        "spare_definitions": [text_of(source, d) for i, d in enumerate(node.defs) if i not in needed.defs],
+        "facts": [editor.one_line(node.facts[i]) for i in needed.facts],
+        "definitions": [editor.one_line(node.defs[i]) for i in needed.defs],
+        "spare_facts": [editor.one_line(f) for i, f in enumerate(node.facts) if i not in needed.facts],
+        "spare_definitions": [editor.one_line(d) for i, d in enumerate(node.defs) if i not in needed.defs],
     }
 
 
@@ -174,10 +166,10 @@ def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
     """
     from tlaverify.check.session.module_files import edited, replace_file
     from tlaverify.explain.citations.needed import with_citations
-    from tlaverify.explain.citations.shorten import shorten_proofs
     from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.language.syntax.parse import parse_module
     from tlaverify.language.syntax.source import Source, source_of
+    from tlaverify.search.proof_search.shorten import shorten_proofs
 
     assert module.info is not None
     path, source = Path(module.path), module.info.source

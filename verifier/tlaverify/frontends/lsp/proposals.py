@@ -14,7 +14,7 @@ from tlaverify.check.session.contexts import consistency_of_proof
 from tlaverify.check.session.fact_checker import FactChecker
 from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.check.session.prove import Cancellation, Prover
-from tlaverify.check.session.shorter_proofs import ShorterProofs
+from tlaverify.frontends.lsp.reading import whole_module
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.program import TheoremUnit
@@ -168,19 +168,15 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
-        from tlaverify.explain.citations.needed import needed_citations
-        from tlaverify.explain.citations.shorten import shorten_proofs
+        from tlaverify.search.proof_search.shorten import minimise_steps, shorten_proofs
 
         snapshot = state.snapshot
         assert snapshot is not None and snapshot.program is not None
-        proofs = ShorterProofs(replace(prover.options, fail_fast=False), prover.pool, prover.cache)
-        own = snapshot.obligations(theorem.id)
-        bad = {o.step for o, proved in zip(own, proofs.thorough(own), strict=True) if not proved}
-        steps = {o.step for o in own} - bad
-        program = snapshot.program
-        found = needed_citations(program.main, program, steps, proofs.quick, proofs.thorough)
-        if not any(n.unused for n in found):
-            raise NothingFound("this proof needs all its citations")
-        return shorten_proofs(program.main.source, found)
+        module = whole_module(snapshot, snapshot.roots)
+        found = minimise_steps(module, snapshot.obligations(theorem.id), prover)
+        if not any(n.unused for n in found.needed):
+            reasons = "; ".join(d.message for d in found.contradictory.values())
+            raise NothingFound(reasons or "this proof needs all its citations")
+        return shorten_proofs(snapshot.program.main.source, found.needed)
 
     return Proposal("Citations dropped", work)
