@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
 from lsprotocol import types
 
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.write import node_of
 from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.merge import changed_parts
@@ -30,28 +32,22 @@ def leaf_proof(theorem: ProofContext, step: str) -> ast.Proof | None:
 
 def added_citations(text: TextLines, proof: ast.Proof, missing: MissingCitations) -> list[types.TextEdit]:
     """The edits that add missing citations to a BY proof, or replace OBVIOUS by one."""
-    facts, definitions = ", ".join(missing.facts), ", ".join(missing.definitions)
-    if isinstance(proof, ast.Obvious):
-        where = types.Range(
-            text.position(proof.span.line, proof.span.column),
-            text.position(proof.span.end_line, proof.span.end_column),
-        )
-        return [types.TextEdit(where, f"BY {missing.text()}")]
-    if not isinstance(proof, ast.By):
+    if not isinstance(proof, ast.By | ast.Obvious):
         return []
-    out = []
-    if facts and proof.facts:
-        out.append(_insert(text, proof.facts[-1].span, f", {facts}"))
-    elif facts:
-        line = text.lines[proof.span.line - 1]
-        last_word = "ONLY" if proof.only else "BY"
-        after = line.index(last_word, proof.span.column - 1) + len(last_word) + 1
-        at = text.position(proof.span.line, after)
-        out.append(types.TextEdit(types.Range(at, at), f" {facts}"))
-    if definitions:
-        last = (proof.defs or proof.facts)[-1]
-        out.append(_insert(text, last.span, f", {definitions}" if proof.defs else f" DEF {definitions}"))
-    return [types.TextEdit(out[0].range, out[0].new_text + out[1].new_text)] if _same_place(out) else out
+    editor = ModuleEditor("\n".join(text.lines))
+    # Insertions at the same place become one edit, so that no client can change their order.
+    merged: defaultdict[tuple[int, int], str] = defaultdict(str)
+    for edit in editor.cite(proof, missing.facts, missing.definitions):
+        merged[edit.start, edit.end] += edit.text
+
+    def position(offset: int) -> types.Position:
+        before = editor.text[:offset].split("\n")
+        return text.position(len(before), len(before[-1]) + 1)
+
+    return [
+        types.TextEdit(types.Range(position(start), position(end)), new)
+        for (start, end), new in merged.items()
+    ]
 
 
 def with_citations(theorem: ProofContext, step: str, missing: MissingCitations) -> tuple[Obligation, ...]:
@@ -62,7 +58,8 @@ def with_citations(theorem: ProofContext, step: str, missing: MissingCitations) 
         return ()
     lines, span = apply_text_edits(source, edits).split("\n"), theorem.unit.node.span
     first = " " * (span.column - 1) + lines[span.line - 1][span.column - 1 :]
-    own = (first, *lines[span.line : span.end_line])
+    added = len(lines) - len(source.lines)  # a long list of citations is wrapped
+    own = (first, *lines[span.line : span.end_line + added])
     try:
         module = parse_module(Source("", "\n".join(("---- MODULE Alone ----", *own, "===="))))
     except DiagnosticError:  # another unit ends on the theorem's last line
@@ -80,15 +77,6 @@ def apply_text_edits(text: TextLines, edits: Sequence[types.TextEdit]) -> str:
         tail = lines[end.line][text.column(end) - 1 :] if end.line < len(lines) else ""
         lines[start.line : end.line + 1] = [head + edit.new_text + tail]
     return "\n".join(lines)
-
-
-def _same_place(edits: list[types.TextEdit]) -> bool:
-    return len(edits) == 2 and edits[0].range == edits[1].range
-
-
-def _insert(text: TextLines, span: ast.Span, what: str) -> types.TextEdit:
-    at = text.position(span.end_line, span.end_column)
-    return types.TextEdit(types.Range(at, at), what)
 
 
 def edits_of_names(text: TextLines, names: Mapping[Word, str]) -> list[types.TextEdit]:
