@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Set
 from contextlib import suppress
 from typing import Final
 
 from tlaverify.check.session.results import covers
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
-from tlaverify.obligations.generate import ProofContext, proof_contexts
-from tlaverify.search.proof_search.facts import citable_facts
-from tlaverify.search.proof_search.find import find_proof
+from tlaverify.obligations.generate import proof_contexts
+from tlaverify.search.proof_search.open_step import prove_step
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.repair.removal import without_steps
 from tlaverify.search.repair.workbench import Version, Workbench
@@ -44,24 +41,24 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
         node = version.nodes.get(name)
         if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
             continue
+        assert version.snapshot.program is not None
         theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
         prover, before = bench.prover, version
         searcher = BudgetedProver(
             prover.options, prover.pool, _STEP_SECONDS * prover.options.budget, prover.cache
         )
         with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
-            found = find_proof(
+            found = prove_step(
+                version.snapshot.program,
                 theorem,
-                prover=searcher,
-                depth=_DEPTH,
-                without=set(_doubtful(bench, version, theorem)),
-                step=name,
+                name,
+                searcher,
+                _DEPTH,
+                unproved=_unproved_theorems(bench, version),
                 watch=lambda step: bench.status(f"looking for a proof of {step}"),
             )
-            if found.interrupted:
-                raise KeyboardInterrupt
-            if not found.open(name):
-                trial = bench.edited(version, [version.editor.prove(node, found.draft)], f"{name}: new proof")
+            if found is not None:
+                trial = bench.edited(version, [version.editor.prove(node, found)], f"{name}: new proof")
                 if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.failures(trial)):
                     version = trial
         misses += version is before
@@ -72,16 +69,7 @@ def _failing_steps(bench: Workbench, version: Version) -> list[str]:
     return list(dict.fromkeys(o.step for o in bench.failures(version)))
 
 
-def _doubtful(bench: Workbench, version: Version, theorem: ProofContext) -> Iterator[Place]:
-    """The places of the theorems that a new proof must not cite: unproved ones, and those of other files."""
-    assert version.snapshot.program is not None
+def _unproved_theorems(bench: Workbench, version: Version) -> set[str]:
+    """The names of the theorems with a step that fails or has no proof."""
     omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
-    steps = {o.step for o in (*bench.failures(version), *omitted)}
-    unproved: Set[str] = {step.split("!")[1] for step in steps}
-    library = {m.source.path for m in version.snapshot.program.modules.values() if m.library}
-    for fact in citable_facts(theorem.context):
-        place = fact.hypothesis.place
-        if place is None or fact.assumed or place.path in library:
-            continue
-        if fact.name in unproved or place.path != version.module.source.path:
-            yield place
+    return {o.step.split("!")[1] for o in (*bench.failures(version), *omitted)}

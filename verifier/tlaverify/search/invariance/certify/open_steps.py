@@ -15,31 +15,21 @@ _THEOREM_LIMITS: Final = 60.0, 4
 
 
 def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
-    """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt.
-
-    The proofs cite no theorem from the user's other modules, because this run does not check those theorems.
-    """
+    """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt."""
     # Few runs get here, so the others do not pay for these imports.
-    from tlaverify.search.proof_search.facts import citable_facts
-    from tlaverify.search.proof_search.find import find_proof
+    from tlaverify.search.proof_search.open_step import prove_step
     from tlaverify.search.proof_search.prover import BudgetedProver
 
     program = checked.module.program
     assert program is not None
-    trusted = {m.source.path for m in program.modules.values() if m.library or m is program.main}
     theorems = {t.id: t for t in proof_contexts(program.main)}
     proofs: dict[str, Draft] = {}
     for step in dict.fromkeys(r.step for r in reversed(checked.unproved)):
         module, name, *_ = step.split("!")
         theorem = theorems[f"{module}!{name}"]
-        places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
-        without = {p for p in places if p is not None and p.path not in trusted}
         seconds, depth = _THEOREM_LIMITS if step == [*theorems][-1] else _STEP_LIMITS
         within = BudgetedProver(prover.options, prover.pool, seconds * prover.options.budget)
-        attempt = find_proof(theorem, within, depth, without, step)
-        if attempt.interrupted:
-            raise KeyboardInterrupt
-        if attempt.open(step):
+        if (proof := prove_step(program, theorem, step, within, depth)) is None:
             return None
-        proofs[step] = attempt.draft
+        proofs[step] = proof
     return proofs
