@@ -92,6 +92,12 @@ def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
         yield shown
 
 
+def fair_step(condition: Apply) -> Apply:
+    """``<<A>>_v`` for ``WF_v(A)`` or ``SF_v(A)``."""
+    subscript, action = condition.args
+    return builtin("<<>>_", action, subscript)
+
+
 def _unfold_if_temporal(term: Term, definitions: Definitions) -> Term:
     temporal = isinstance(term, Apply) and level_of(term, definitions) is Level.TEMPORAL
     return unfold_head(term, definitions) if temporal else term

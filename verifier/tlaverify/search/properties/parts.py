@@ -34,6 +34,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.proof_search.shapes import fair_step
 
 TRUE: Final = builtin("TRUE")
 FALSE: Final = builtin("FALSE")
@@ -195,7 +196,7 @@ class TemporalReader:
     def _condition(self, term: Term) -> tuple[Term, Term, bool] | None:
         """The fields ``enabled``, ``taken`` and ``strong`` of a single fairness condition."""
         if is_builtin_of(term, ("WF_", "SF_")):
-            step = builtin("<<>>_", term.args[1], term.args[0])
+            step = fair_step(term)
             return builtin("ENABLED", step), step, is_builtin(term, "SF_")
         if (again := self._under(term, True, "[]", "<>")) is not None:
             return (
@@ -255,7 +256,7 @@ class TemporalReader:
             spelled = builtin("[]", builtin("=>", term.args[0], builtin("<>", term.args[1])))
             self._assume(spelled, positive, found, moved)
         elif is_builtin_of(term, ("WF_", "SF_")) and not positive:
-            step = builtin("<<>>_", term.args[1], term.args[0])
+            step = fair_step(term)
             outer, inner = ("<>", "[]") if is_builtin(term, "WF_") else ("[]", "<>")
             self._assume(builtin(outer, builtin(inner, builtin("ENABLED", step))), True, found, moved)
             self._assume(builtin("[]", builtin("<>", step)), False, found, moved)

@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_o
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
-from tlaverify.search.proof_search.shapes import claim_of, implication
+from tlaverify.search.proof_search.shapes import claim_of, fair_step, implication
 from tlaverify.search.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
 
 _MAX_THEOREMS: Final = 4
@@ -51,7 +51,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
 def _enabled(goal: Term) -> Term | None:
     r"""Return the enabling condition E of a fairness goal, or of ``[]<>~E \/ []<>A`` in an INSTANCE."""
     if is_builtin_of(goal, ("WF_", "SF_")):
-        return builtin("ENABLED", builtin("<<>>_", *goal.args[::-1]))
+        return builtin("ENABLED", fair_step(goal))
     ends = leads_to_operands(goal.args[0], "<>") if is_builtin(goal, "\\/") else None
     return None if ends is None else ends[0]
 

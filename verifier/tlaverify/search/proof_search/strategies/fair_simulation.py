@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.shapes import fair_step
 from tlaverify.search.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
@@ -20,11 +21,11 @@ def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     claim = liveness_claim(problem)
     if claim is None or not is_builtin_of(wanted := claim.other[0], ("WF_", "SF_")):
         return
-    abstract, known = builtin("<<>>_", *wanted.args[::-1]), invariants_at(problem, claim)
+    abstract, known = fair_step(wanted), invariants_at(problem, claim)
     for fair in fairness(problem, claim):
         if is_builtin(wanted, "SF_") and not is_builtin(fair.formula, "SF_"):
             continue
-        step = builtin("<<>>_", *fair.formula.args[::-1])
+        step = fair_step(fair.formula)
         taken = problem.implied((step,), (*claim.steps, *with_primed(known)), abstract)
         if taken.is_proved:
             enabled = problem.implied((builtin("ENABLED", abstract),), known, builtin("ENABLED", step))

@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunctio
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
-from tlaverify.search.proof_search.shapes import implication
+from tlaverify.search.proof_search.shapes import fair_step, implication
 from tlaverify.search.proof_search.strategies.liveness import fair_parts, fairness, leads_to, skolemised
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
@@ -57,8 +57,8 @@ def by_helpful_action(problem: Subgoal) -> Iterator[StepsProof]:
         return
     given, guards = (goal.before, *goal.not_yet), []
     for fair in actions:
-        subscript, action = fair.formula.args
-        step = (*given, *with_primed(goal.known), builtin("<<>>_", action, subscript))
+        _, action = fair.formula.args
+        step = (*given, *with_primed(goal.known), fair_step(fair.formula))
         own = [
             p for p in conjuncts(unfold_head(action, definitions)) if level_of(p, definitions) is Level.STATE
         ]

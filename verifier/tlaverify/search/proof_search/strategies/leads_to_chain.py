@@ -28,6 +28,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.search.proof_search.prover import OutOfBudget
+from tlaverify.search.proof_search.shapes import fair_step
 from tlaverify.search.proof_search.strategies.liveness import LeadsTo, fairness, leads_to
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
@@ -49,8 +50,7 @@ def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
         return
     for question in dict.fromkeys((goal, replace(goal, before=negation(goal.after)))):
         for fair in fairness(problem, goal.claim):
-            subscript, action = fair.formula.args
-            step = builtin("<<>>_", action, subscript)
+            step = fair_step(fair.formula)
             chain: list[Term] = []
             with problem.prover.at_most(_BUDGET_SHARE), suppress(OutOfBudget):
                 chain = _find_chain(problem, question, step)
@@ -92,16 +92,15 @@ def _next_in(*predicates: Term) -> Term:
 def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[DraftStep]:
     """Write the WF1 premises of each link: steps stay or advance, and a fair step advances."""
     before, after = goal.before, goal.after
-    known = (*goal.not_yet, *with_primed(goal.known))
     always = (before, *goal.claim.steps)
     fair = (before, step) if builtin("[]_", *step.args) in goal.claim.steps else (*always, step)
     if goal.not_yet:
-        yield problem.implied(always, known, _next_in(before, after))
+        yield goal.prove_effect(problem, always, _next_in(before, after))
     for n, link in enumerate(chain):
-        yield problem.implied((link, *always), known, _next_in(link, after, *chain[:n]))
-        yield problem.implied((link, *fair), known, _next_in(after, *chain[:n]))
-    yield problem.implied(fair, known, _next_in(after, *chain))
-    yield problem.implied((before,), (*goal.not_yet, *goal.known), builtin("ENABLED", step))
+        yield goal.prove_effect(problem, (link, *always), _next_in(link, after, *chain[:n]))
+        yield goal.prove_effect(problem, (link, *fair), _next_in(after, *chain[:n]))
+    yield goal.prove_effect(problem, fair, _next_in(after, *chain))
+    yield goal.prove_enabled(problem, step)
 
 
 def _predicates(actions: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:

@@ -32,7 +32,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
-from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, implication, terms_assumed
+from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, fair_step, implication, terms_assumed
 from tlaverify.search.proof_search.strategies.invariance import known_invariants
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
@@ -50,6 +50,15 @@ class LeadsTo:
     def not_yet(self) -> tuple[Term, ...]:
         """``~Q`` as an additional assumption, unless P is ``~Q``: where Q holds there is nothing to prove."""
         return () if self.before == negation(self.after) else (negation(self.after),)
+
+    def prove_effect(self, problem: Subgoal, given: Sequence[Term], effect: Term) -> DraftStep:
+        """A premise of rule WF1 about steps.  It assumes ``~Q`` and the invariants only if it needs them."""
+        return problem.implied(given, (*self.not_yet, *with_primed(self.known)), effect)
+
+    def prove_enabled(self, problem: Subgoal, step: Term, offered: Sequence[Term] = ()) -> DraftStep:
+        """The last premise of rule WF1: P enables the step.  It may also assume the ``offered`` formulas."""
+        optional = (*self.not_yet, *self.known, *offered)
+        return problem.implied((self.before,), optional, builtin("ENABLED", step))
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,20 +138,17 @@ def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
 
 def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
-    claim, known, before, after = goal.claim, goal.known, goal.before, goal.after
+    claim, before, after = goal.claim, goal.before, goal.after
     now = builtin("'", after)
     not_yet = goal.not_yet
-    stays = problem.implied(
-        (before, *claim.steps), (*not_yet, *with_primed(known)), builtin("\\/", builtin("'", before), now)
-    )
+    stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
     for fair in fairness(problem, claim) if stays.is_proved else ():
-        subscript, action = fair.formula.args
-        step = builtin("<<>>_", action, subscript)
-        taken = problem.implied((before, *claim.steps, step), (*not_yet, *with_primed(known)), now)
+        step = fair_step(fair.formula)
+        taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
         if taken.is_proved:
             strong = is_builtin(fair.formula, "SF_")
             again = _recurrent(problem, claim) if strong else ()
-            enabled = problem.implied((before,), (*not_yet, *known, *again), builtin("ENABLED", step))
+            enabled = goal.prove_enabled(problem, step, again)
             if strong and not enabled.is_proved:
                 stay = builtin("[]", conjunction((before, *not_yet)))
                 later = builtin("<>", builtin("ENABLED", step))

@@ -27,10 +27,9 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
-from tlaverify.search.proof_search.shapes import implication
+from tlaverify.search.proof_search.shapes import fair_step, implication
 from tlaverify.search.proof_search.strategies.induction import every_number
 from tlaverify.search.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
-from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +69,7 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
 
 def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: RankingFunction) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
-    step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *with_primed(goal.known))
+    step = fair_step(fair.formula)
 
     def next_rank(relation: str) -> Term:
         stays = conjunction(
@@ -79,9 +78,9 @@ def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking
         return builtin("\\/", stays, builtin("'", goal.after))
 
     return (
-        problem.implied((goal.before, *goal.claim.steps, step), offered, next_rank("<")).is_proved
-        and problem.implied((goal.before, *goal.claim.steps), offered, next_rank("<=")).is_proved
-        and problem.implied((goal.before,), (*goal.not_yet, *goal.known), builtin("ENABLED", step)).is_proved
+        goal.prove_effect(problem, (goal.before, *goal.claim.steps, step), next_rank("<")).is_proved
+        and goal.prove_effect(problem, (goal.before, *goal.claim.steps), next_rank("<=")).is_proved
+        and goal.prove_enabled(problem, step).is_proved
     )
 
 
