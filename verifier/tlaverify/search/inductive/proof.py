@@ -32,7 +32,7 @@ from tlaverify.search.infer.problem.counting import without_counting
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
-from tlaverify.search.invariance.certify.proof import ProofBuilder
+from tlaverify.search.invariance.certify.proof import ProofBuilder, join_cases
 
 WHOLE: Final = ""
 """Stands for all conjuncts, in the key of a whole column."""
@@ -201,19 +201,16 @@ class CellProofBuilder(ProofBuilder):
         keys = [CellKey(conjunct, column) for column in range(1, len(self._columns))]
         numbers = {key: n for n, key in enumerate((key for key in keys if key in self._cells), 1)}
         self.steps.update({key: f"{self._name}!{name}!<1>{number}" for key, number in numbers.items()})
-        steps = [DraftStep(str(number), self._claim(key), self._cell(key)) for key, number in numbers.items()]
-        qed = ByProof(
-            tuple(f"<1>{number}" for number in numbers.values()), self.called(self._above_actions())
-        )
+        cases = [(self._claim(key), self._cell(key)) for key in numbers]
+        proof = join_cases(1, cases, () if is_partial else self.called(self._above_actions()))
         if is_partial:
             step = "(" + " \\/ ".join(self._step(key.column) for key in numbers) + ")"
-            qed = replace(qed, definitions=())
         primed = dict.fromkeys(f"{other}'" for key in numbers for other in self._cells[key].implied_by)
         used = {premise for key in numbers for premise in self._cells[key].premises}
         statement = (
             " /\\ ".join([*(c for c in self._conjuncts if c in used), step, *primed]) + f" => {conjunct}'"
         )
-        return self._own(name, statement, StepsProof((*steps, DraftStep("", "QED", qed))))
+        return self._own(name, statement, proof)
 
     def _cell(self, key: CellKey) -> Draft:
         cell, column = self._cells[key], self._columns[key.column]

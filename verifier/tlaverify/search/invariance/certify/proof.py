@@ -198,7 +198,7 @@ class ProofBuilder:
                 types = self._types(conjunct)
                 facts, names = [f"<1>{self._numbers[types.name]}"], self.unfolded([types, conjunct])
             steps.append((f"{init} => {conjunct.name}", self._by(facts, names, key)))
-        proof = _cases(1, steps, [self.whole], self._numbers.values())
+        proof = join_cases(1, steps, [self.whole], self._numbers.values())
         return self._theorem(self.initiation, f"{init} => {self.whole}", proof)
 
     def _consecution_theorem(self) -> ModuleUnit:
@@ -221,7 +221,7 @@ class ProofBuilder:
             for case in proof.steps if isinstance(proof, StepsProof) else ():
                 self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
         statement = f"{whole} /\\ [{self._line(self._system.next)}]_{subscript} => {after}"
-        return self._theorem(self.consecution, statement, _cases(1, steps, [whole], numbers))
+        return self._theorem(self.consecution, statement, join_cases(1, steps, [whole], numbers))
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
         plan, types = self.plan, self._types(conjunct)
@@ -237,14 +237,18 @@ class ProofBuilder:
             relation = () if is_about_one_action(conjunct.formula, self._system) else self._next
             proof = self._by(typed, [*relation, *self.unfolded(premises)], key)
         elif conjunct.name in self._steps:
-            proof = _cases(2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions()))
+            proof = join_cases(
+                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
+            )
         elif plan.states and typed:
             proof = ByProof(tuple(typed), tuple(dict.fromkeys(self.unfolded([types, conjunct]))))
         elif plan.states:
             cases = (f"({self._line(s)}) /\\ {next_} => ({self._line(t)})'" for s, t in plan.states.items())
-            proof = _cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
+            proof = join_cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
         elif conjunct.by_action or plan.step(key).split:
-            proof = _cases(2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions()))
+            proof = join_cases(
+                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
+            )
         else:
             proof = self._by(typed, [*self._next, *self.unfolded(premises)], key)
         return self._triple(premises, next_, conjunct), proof
@@ -437,7 +441,7 @@ def _has_premises(types: Conjunct) -> bool:
     return bool(types.needs) or (types.earlier is not None and types.earlier.types != types.name)
 
 
-def _cases(
+def join_cases(
     level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str], numbers: Iterable[int] = ()
 ) -> StepsProof:
     """Number the steps, by default from 1, and add a QED that cites all of them."""
