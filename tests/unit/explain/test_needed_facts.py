@@ -170,6 +170,20 @@ def test_the_command_without_write_leaves_the_file(path: Path, capsys: pytest.Ca
     assert path.read_text(encoding="utf-8") == BEFORE
 
 
+def test_a_temporal_step_is_minimised(tmp_path: Path) -> None:
+    text = """---- MODULE Later ----
+EXTENDS TLAPS
+VARIABLE x
+On == x = 1
+THEOREM Soon == []On => <>On BY PTL DEF On
+====
+"""
+    path = tmp_path / "Later.tla"
+    path.write_text(text, encoding="utf-8")
+    assert verify(["minimise", str(path), "--write", "--no-cache"]) == 0
+    assert path.read_text(encoding="utf-8") == text.replace(" DEF On", "")
+
+
 def test_proofs_from_contradictory_facts_stay_as_they_are(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -13,6 +13,7 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import is_temporal_encoding
 from tlaverify.language.syntax.source import Source
 from tlaverify.search.engine.checker import Checker
 from tlaverify.solvers.schedule.options import Options
@@ -67,6 +68,8 @@ def _narrow_to_pass(options: Options, result: Result) -> Options:
     """The options with only the solver and the encoding that gave the result, if it was one of theirs."""
     last = result.attempts[-1] if result.attempts else None
     if last is None or last.outcome is None or last.solver not in options.solvers:
+        return options
+    if is_temporal_encoding(last.encoding):  # the decision procedure is no pass of the portfolio
         return options
     return replace(options, solvers=(last.solver,), encodings=(last.encoding.partition("/")[0],))
 
