@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.check.session.prove import Prover
 from tlaverify.explain.citations.missing import missing_citations
 from tlaverify.explain.refute import Refutation
 from tlaverify.frontends.cli.start import run as verify
@@ -61,6 +62,16 @@ def test_a_fact_that_was_not_cited(stock: dict[str, Obligation]) -> None:
     found = missing_citations(stock["Unsure"], proved)
     assert found is not None
     assert found.text() == "MaxPos"
+
+
+def test_several_missing_citations_are_found_together(tmp_path: Path) -> None:
+    file = tmp_path / "Stock.tla"
+    file.write_text(TEXT.replace("BY MaxPos DEF Inv, Step", "OBVIOUS"), encoding="utf-8")
+    program = load_module(file)
+    with Prover(Options(jobs=1, portfolio="probe", budget=0.2)) as prover:
+        found = missing_citations(obligations_of(program.main, program)[0].obligations[0], prover.proved)
+    assert found is not None
+    assert (found.facts, {*found.definitions}) == (("MaxPos",), {"Inv", "Step", "Put"})
 
 
 def test_nothing_helps_what_is_false(stock: dict[str, Obligation]) -> None:
