@@ -173,7 +173,7 @@ class Encoder(Vocabulary):
         return UVal(self.call(name, us, U))
 
     def _argument(self, name: str, place: int, u: Expr, a: Value) -> None:
-        if not u.free and isinstance(a, UVal | SetVal | RelVal | FunVal | SeqVal):
+        if not u.free and isinstance(a, (UVal, SetVal, RelVal, FunVal, SeqVal)):
             self.arguments[name, place, u, not isinstance(a, UVal)] = None
 
     def define(self, definitions: Mapping[Symbol, Definition]) -> None:

@@ -135,7 +135,7 @@ def _universe_constants(enc: Encoder) -> list[Expr]:
     constants = [
         enc.to_u(v)
         for (symbol, primed), v in list(enc.symbols.items())
-        if symbol.kind is Kind.CONSTANT and not primed and not isinstance(v, IntVal | BoolVal)
+        if symbol.kind is Kind.CONSTANT and not primed and not isinstance(v, (IntVal, BoolVal))
     ]
     named = list(dict.fromkeys((*enc.formed_terms, *enc.closed_terms)))
     return list(dict.fromkeys((*constants, *named[:_WITNESSES])))

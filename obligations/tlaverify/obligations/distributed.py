@@ -10,8 +10,9 @@ from collections import OrderedDict
 from collections.abc import Mapping
 from typing import Final
 
+from tlaverify.kernel.rewrite import children, map_children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol, Term, is_builtin_of
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.enabled import expand_composition, expand_enabled
@@ -51,6 +52,8 @@ class Distributor:
 
         Raises DiagnosticError for a prime within a prime, and OutOfWork if the term gets too large.
         """
+        if _is_compound(term) and not (self._enabled or self._composition):
+            return map_children(term, self.distribute)
         # the result depends on the definitions that the term uses, directly or not, and on which are visible
         key = term, self._scope.reached(term) & self._visible, self._enabled, self._composition
         known = self._scope.done.get(key)
@@ -75,8 +78,13 @@ class Distributor:
             if len(self._scope.first_order) >= _MAX_CACHED_TERMS:
                 self._scope.first_order.clear()
             with at_most(MAX_STEPS, WRITE_OUT):
-                known = self._scope.first_order[term] = Opaque(self._definitions).hide(term) is term
+                known = self._scope.first_order[term] = self._hides_nothing(term)
         return known
+
+    def _hides_nothing(self, term: Term) -> bool:
+        if _is_compound(term):
+            return all(map(self.first_order, children(term)))
+        return Opaque(self._definitions).hide(term) is term
 
     def expands(self, symbol: Symbol) -> bool:
         """Whether the symbol's definition is visible."""
@@ -85,6 +93,11 @@ class Distributor:
     def reaches(self, term: Term, symbol: Symbol) -> bool:
         """Whether the term uses the symbol, directly or through definitions."""
         return symbol in self._scope.reached(term)
+
+
+def _is_compound(term: Term) -> bool:
+    r"""Whether to cache the operands.  Many steps ``A /\ B /\ Next => B'`` have most of them in common."""
+    return is_builtin_of(term, ("/\\", "=>")) and not term.free
 
 
 class _Scope:

@@ -53,6 +53,8 @@ def map_children(term: Term, fn: Callable[[Term], Term]) -> Term:
     """
     spend()
     if isinstance(term, Apply):
+        if not term.args:  # half of all terms
+            return term
         args = tuple([fn(a) for a in term.args])
         return term if all(map(is_, args, term.args)) else Apply(term.op, args)
     if isinstance(term, Bind):

@@ -41,6 +41,9 @@ class Kind(Enum):
     BOUND = "bound"  # bound by a Bind or a Lambda, or a formal parameter
 
 
+_BOUND: Final = Kind.BOUND  # in Python 3.11, reading a member of an enum takes ten times as long
+
+
 class Symbol:
     """A name together with the kind of its meaning.
 
@@ -225,7 +228,7 @@ class Apply(Term):
     def __init__(self, op: Symbol, args: tuple[Term, ...] = ()) -> None:
         self.op: Final = op
         self.args: Final = args
-        free = frozenset((op,)) if op.kind is Kind.BOUND else _NONE
+        free = frozenset((op,)) if op.kind is _BOUND else _NONE
         hashes = [op._hash]
         for arg in args:
             hashes.append(arg._hash)
@@ -385,12 +388,12 @@ def builtin(name: str, *args: Term) -> Apply:
 
 def is_builtin(term: object, name: str) -> TypeGuard[Apply]:
     """Whether ``term`` applies the built-in operator ``name``, with any number of arguments."""
-    return isinstance(term, Apply) and term.op.kind is Kind.BUILTIN and term.op.name == name
+    return isinstance(term, Apply) and term.op.name == name and term.op.kind is Kind.BUILTIN
 
 
 def is_builtin_of(term: object, names: Container[str]) -> TypeGuard[Apply]:
     """Whether ``term`` applies a built-in operator that is in ``names``."""
-    return isinstance(term, Apply) and term.op.kind is Kind.BUILTIN and term.op.name in names
+    return isinstance(term, Apply) and term.op.name in names and term.op.kind is Kind.BUILTIN
 
 
 def conjunction(terms: Sequence[Term]) -> Term:

@@ -73,6 +73,7 @@ class _Writer:
         self._lookup: Final = lookup
         self._out: Final[list[str]] = []
         self.defined: Final[dict[Symbol, int]] = {}
+        self._words: Final[dict[Symbol, str]] = {}
         self._queue: Final[list[Definition]] = []
         self._named: Final[dict[tuple[str, str], list[str]]] = {}
 
@@ -114,16 +115,16 @@ class _Writer:
     def term(self, term: Term, levels: _Levels) -> None:
         """Write a term in prefix form.  Each node contains its number of arguments."""
         match term:
+            case Apply():
+                self.put(f"{self._symbol(term.op, levels)} ({len(term.args)}")
+                for argument in term.args and _without_position(term):
+                    self.term(argument, levels)
             case Num():
                 self.put(f"# {term.value}")
             case Str():
                 self.put(f"s {term.value}")
             case Decimal():
                 self.put(f"d {term.text}")
-            case Apply():
-                self.put(f"{self._symbol(term.op, levels)} ({len(term.args)}")
-                for argument in _without_position(term):
-                    self.term(argument, levels)
             case Lambda():
                 self._lambda(term.params, term.body, levels)
             case Bind():
@@ -149,10 +150,17 @@ class _Writer:
         self.term(body, _more(levels, params))
 
     def _symbol(self, symbol: Symbol, levels: _Levels) -> str:
-        if symbol in levels:
-            return f"v {levels[symbol]}"
         if symbol.kind is Kind.BUILTIN:
             return f"b {symbol.name}"
+        if symbol in levels:
+            return f"v {levels[symbol]}"
+        word = self._words.get(symbol)
+        if word is None:
+            word = self._words[symbol] = self._word_for(symbol)
+        return word
+
+    def _word_for(self, symbol: Symbol) -> str:
+        """The word for a symbol that the statement does not bind."""
         if symbol.kind is Kind.DEFINED:
             number = self.defined.get(symbol)
             if number is None:
