@@ -30,7 +30,7 @@ def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = Non
 
     definitions  definitions whose bodies are searched, too; None: only the term itself.
     """
-    wholes = reached([term], definitions or {})
+    wholes = reached([term], definitions) if definitions else [term]
     return dict.fromkeys(t.op for whole in wholes for t in subterms(whole) if isinstance(t, Apply))
 
 

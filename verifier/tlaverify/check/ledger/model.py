@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 
 FORMAT = 1

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import platform
-from importlib import metadata
 from typing import Annotated
 
 import typer
@@ -29,6 +28,8 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
 
 
 def _find_version(package: str) -> str | None:
+    from importlib import metadata  # imported late: every command would wait for it
+
     try:
         return metadata.version(package)
     except metadata.PackageNotFoundError:

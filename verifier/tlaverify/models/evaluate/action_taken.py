@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate.values import Value
 
 

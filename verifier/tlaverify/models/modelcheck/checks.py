@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel

@@ -13,12 +13,12 @@ import itertools
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from functools import reduce
 from itertools import compress
 from operator import and_
 from typing import Final, TypeAlias
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.simplify import simplify_formula
 from tlaverify.models.modelcheck.step_tests import StepFilter, StepTest, StepTests

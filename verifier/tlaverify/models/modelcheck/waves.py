@@ -11,10 +11,10 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Reversible, Sequence
-from dataclasses import dataclass
 from itertools import chain, islice
 from typing import Any, Final, TypeAlias
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.space import StateSpace

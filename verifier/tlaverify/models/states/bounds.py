@@ -54,20 +54,23 @@ class StateBounds:
         return (*self.numbers, max(self.numbers) + 1)
 
     def __call__(self, state: State) -> bool:
-        return all(map(self._within, state))
+        # Most values are in the cache, and looking them up without a call takes a third of the time.
+        return all(map(self._cache.get, state)) or all(map(self._within, state))
 
     def _within(self, value: Value) -> bool:
+        found = self._cache.get(value)
+        if found is None:
+            found = self._cache[value] = self._has_allowed_parts(value)
+        return found
+
+    def _has_allowed_parts(self, value: Value) -> bool:
         if isinstance(value, int):
             return value in self._allowed
-        if not isinstance(value, (tuple, frozenset, Function)):
-            return True
-        found = self._cache.get(value)
-        if found is None and type(value) is tuple and len(value) > self._longest:
-            found = self._cache[value] = False
-        if found is None:
-            parts = (x for item in value.items() for x in item) if isinstance(value, Function) else value
-            found = self._cache[value] = all(map(self._within, parts))
-        return found
+        if isinstance(value, Function):
+            return all(map(self._within, (*value, *value.values())))
+        if type(value) is tuple and len(value) > self._longest:
+            return False
+        return not isinstance(value, (tuple, frozenset)) or all(map(self._within, value))
 
 
 def numbers_in(value: Value) -> Iterator[int]:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.term import Apply, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from math import prod
 from random import Random
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Interval, Powerset, Product, RecordSet
 from tlaverify.models.evaluate.values import LazySet, Order, Unlisted, Value, function, to_text

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from typing import Final
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import LetDef, Symbol
 from tlaverify.models.evaluate.kinds import Kind
 

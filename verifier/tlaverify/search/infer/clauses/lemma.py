@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property
 from itertools import permutations, product
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.samples.columns import tuple_getter
 from tlaverify.search.infer.samples.sample import Sample, ones
-
-_OPEN: Final = object()
-"""Stands for the value of a variable that has none yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +45,15 @@ class Guard:
             case "\\in":
                 return a in b
         return a not in b
+
+
+class _Level(NamedTuple):
+    """A literal, with the variables and the guards that no earlier level has."""
+
+    literal: Literal
+    arguments: Callable[[Sequence[Any]], tuple[Any, ...]]
+    new: list[int]
+    guards: list[Guard]
 
 
 class Lemma:
@@ -113,12 +121,13 @@ class Lemma:
         return found
 
     def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
+        literals = [(x, tuple_getter(x.variables)) for x in self.literals]
         for elements in product(*(sample.elements(s) for s in self.sorts)):
-            if not all(g.holds(elements) for g in self.guards):
+            if self.guards and not all(g.holds(elements) for g in self.guards):
                 continue
             true = false = 0
-            for x in self.literals:
-                bit = 1 << sample.index[x.atom.index, tuple(elements[v] for v in x.variables)]
+            for x, arguments in literals:
+                bit = 1 << sample.index[x.atom.index, arguments(elements)]
                 if x.positive:
                     true |= bit
                 else:
@@ -135,35 +144,40 @@ class Lemma:
 
         Each variable must occur in a literal.
         """
-        values: list[Any] = [_OPEN] * len(self.sorts)
+        values: list[Any] = [None] * len(self.sorts)
+        levels, columns, index = self._levels, sample.columns, sample.index
+        elements = [sample.elements(sort) for sort in self.sorts]
 
-        def search(states: int, left: Sequence[Literal]) -> int:
-            """A bit of a state in which the literals are true, for some values of the open variables."""
-            if not left:
+        def search(states: int, depth: int) -> int:
+            """A bit of a state in which the remaining literals are true, for some values of new variables."""
+            if depth == len(levels):
                 return states & -states
             charge(Operation.LEARNER_NODE)
-            literal, rest = left[0], left[1:]
-            new = [v for v in dict.fromkeys(literal.variables) if values[v] is _OPEN]
-            for chosen in product(*(sample.elements(self.sorts[v]) for v in new)):
-                for v, value in zip(new, chosen, strict=True):
-                    values[v] = value
-                if self._guarded(values):
-                    elements = tuple([values[v] for v in literal.variables])
-                    column = sample.columns[sample.index[literal.atom.index, elements]]
-                    fewer = states & column if literal.positive else states & ~column
-                    if fewer and (found := search(fewer, rest)):
+            literal, arguments, new, guards = levels[depth]
+            for chosen in product(*[elements[v] for v in new]):
+                for place, variable in enumerate(new):
+                    values[variable] = chosen[place]
+                if not guards or all(guard.holds(values) for guard in guards):
+                    both = states & columns[index[literal.atom.index, arguments(values)]]
+                    fewer = both if literal.positive else states ^ both
+                    if fewer and (found := search(fewer, depth + 1)):
                         return found
-            for v in new:
-                values[v] = _OPEN
             return 0
 
-        found = search(sample.all, sorted(self.literals, key=lambda x: len(x.variables)))
+        found = search(sample.all, 0)
         return (tuple(values), found.bit_length() - 1) if found else None
 
-    def _guarded(self, values: Sequence[Any]) -> bool:
-        """Whether the partial assignment violates no guard."""
-        known = (g for g in self.guards if values[g.left] is not _OPEN and values[g.right] is not _OPEN)
-        return all(g.holds(values) for g in known)
+    @cached_property
+    def _levels(self) -> list[_Level]:
+        """The levels of the search for a violation.  Each guard is tested as early as possible."""
+        levels, known, waiting = [], set[int](), self.guards
+        for literal in sorted(self.literals, key=lambda x: len(x.variables)):
+            new = [v for v in dict.fromkeys(literal.variables) if v not in known]
+            known.update(new)
+            ready = [g for g in waiting if g.left in known and g.right in known]
+            waiting = tuple(g for g in waiting if g.left not in known or g.right not in known)
+            levels.append(_Level(literal, tuple_getter(literal.variables), new, ready))
+        return levels
 
     def holds_in(self, sample: Sample) -> bool:
         """Whether the lemma is true in all states of the sample."""

@@ -128,7 +128,7 @@ class Columns:
             constant = not any(variables_in(d, self._definitions) for d in domains)
             bounded = constant and len(domains) == len(term.bounds)
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
-                return self._quantified(term, domains, slots, depth)
+                return self._shared(term, slots, self._tests, self._quantified)
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
@@ -151,12 +151,13 @@ class Columns:
             return joined
         return self._per_state(term, slots)
 
-    def _quantified(
-        self, term: Bind, domains: Sequence[Term], slots: dict[Symbol, int], depth: int
-    ) -> Column:
+    def _quantified(self, term: Term, names: Sequence[Symbol]) -> Column:
+        """A quantifier over constant sets.  Many atoms have the same one, or ignore some of its variables."""
+        assert isinstance(term, Bind)
+        slots, depth = {name: i for i, name in enumerate(names)}, len(names)
         inner = slots | {b.symbol: depth + i for i, b in enumerate(term.bounds)}
         body = self._formula(term.body, inner, depth + len(term.bounds))
-        ranges = [self._range(d, slots) for d in domains]
+        ranges = [self._range(b.domain, slots) for b in term.bounds if b.domain is not None]
         some = term.binder is Binder.EXISTS
         join, none = (_or, (0, 0)) if some else (_and, (self.all, 0))
 
@@ -235,8 +236,7 @@ class Columns:
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
         if normal not in known:
             known[normal] = cache(compile_(normal, names))
-        compiled, places = known[normal], [slots[s] for s in own]
-        return lambda row: compiled(tuple([row[p] for p in places]))
+        return _on_places(known[normal], [slots[s] for s in own])
 
     def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
         if is_builtin(term, "\\in") and not variables_in(term.args[0], self._definitions):
@@ -345,6 +345,22 @@ class Columns:
                 (self._states[numbers[0]], sum(1 << n for n in numbers)) for numbers in alike.values()
             ]
         return self._alike[used]
+
+
+def _on_places(function: Callable[[Elements], T], places: Sequence[int]) -> Callable[[Elements], T]:
+    """Apply the function to these positions of a row."""
+    select = tuple_getter(places)
+    return lambda row: function(select(row))
+
+
+def tuple_getter(places: Sequence[int]) -> Callable[[Sequence[Any]], Elements]:
+    """Like ``itemgetter``, but the result is a tuple for any number of places."""
+    if len(places) > 1:
+        return itemgetter(*places)
+    if places:
+        (place,) = places
+        return lambda row: (row[place],)
+    return lambda _: ()
 
 
 def _grouped(function: Callable[..., Any], rows: Iterable[tuple[Elements, int]], undefined: int) -> Partition:

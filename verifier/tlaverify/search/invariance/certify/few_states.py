@@ -24,6 +24,7 @@ from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Value
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.traces.trace import search_instance
 from tlaverify.search.infer.problem.problem import Problem
 
 _MAX_STATES: Final = 64
@@ -33,8 +34,8 @@ _MAX_STATES: Final = 64
 def few_states(problem: Problem) -> dict[Term, Term]:
     """Map the formula of each reachable state to the disjunction of its successors.
 
-    Empty if there are too many, or if they may depend on constants: an assumption has to give the value of
-    each constant that the specification uses.
+    Empty if there are too many, if one violates the goal, or if they may depend on constants: an assumption
+    has to give the value of each constant that the specification uses.
 
         {x = 1 /\\ on = TRUE: x = 2 /\\ on = TRUE  \\/  x = 1 /\\ on = FALSE, ...}
     """
@@ -48,6 +49,8 @@ def few_states(problem: Problem) -> dict[Term, Term]:
         reached = instance.explore(_MAX_STATES + 1)
         if not reached.complete or reached.cut or len(reached.states) > _MAX_STATES:
             return {}
+        if search_instance(problem.goal, instance, _MAX_STATES + 1).trace is not None:
+            return {}  # the prover would spend its whole budget on a false step
         formulas = {s: _formula(system.variables, s) for s in reached.states}
         after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}
         return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final, TypeAlias
 
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
