@@ -108,18 +108,35 @@ class CellSolver:
         """Decide what needs no circuit.  The open cells get their first plans back."""
         first = dict(self.plans)
         # A column that needed selected premises last time would fail again as a whole.
-        most = max((len(plan.premises) for plan in remembered.values()), default=0)
+        most = len({key.conjunct for key in remembered})
         selective = [key for key in first if key in remembered and 0 < len(remembered[key].premises) < most]
         self._prove_columns(skipped={key.column for key in selective})
         self._rounds({key: islice(self._quick_attempts(key), 1) for key in selective})
+        if not self._conjuncts_mislead():
+            self._prove_from_all_conjuncts()
+        self.plans.update({key: first[key] for key in self._open()})
+
+    def _conjuncts_mislead(self) -> bool:
+        """Whether an action preserves the types quickly only if the other conjuncts are not assumed.
+
+        Their quantifiers then slow down every cell, and it pays to select premises from the start.
+        """
+        cells = [key for key in self.plans if key.column and key.conjunct in self._candidate.types]
+        own = {key: self.plans[key] for key in self._open() if key in cells}
+        self._rounds({key: islice(self._plain_attempts(key), 1) for key in own})
+        self._rounds({key: iter([_Attempt(plan)]) for key, plan in own.items()})
+        return any(
+            key in self.proved and len(self.plans[key].premises) < len(self._conjuncts) for key in cells
+        )
+
+    def _prove_from_all_conjuncts(self) -> None:
         # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
         definitions = self._problem.system.definitions
         counting = {c.name for c in self._candidate.conjuncts if without_counting(c.formula, definitions)}
-        postponed = {key for key in first if key.column and key.conjunct in counting}
+        postponed = {key for key in self.plans if key.column and key.conjunct in counting}
         self._rounds({key: self._plain_attempts(key) for key in self._open() if key not in postponed})
         self._rounds({key: self._implied_attempts(key) for key in self._open() if key.column})
         self._rounds({key: self._plain_attempts(key) for key in self._open() if key in postponed})
-        self.plans.update({key: first[key] for key in self._open()})
 
     def _prove_columns(self, skipped: set[int]) -> None:
         """Prove each column in one step that assumes and proves all conjuncts."""
