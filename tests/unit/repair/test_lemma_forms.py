@@ -6,10 +6,12 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.search.infer.clauses.simplify import simplified
+from tlaverify.search.repair.polish.guards import common_guard, with_guard
 from tlaverify.search.repair.polish.nesting import nested
 from tlaverify.search.repair.polish.titles import lemma_titles
 
@@ -62,3 +64,28 @@ def test_a_lemma_is_written_for_people_and_for_tlapm(
     assert isinstance(types, Defined) and isinstance(lemma, Defined)
     formula = nested(simplified(lemma.definition.body, [types.definition.body]))
     assert (show(formula, ONE_LINE), lemma_titles(formula)[0]) == (written, name)
+
+
+@pytest.mark.parametrize(
+    ("found", "written"),
+    [
+        (r"\A n \in Node : 0 < sent => term[n] < sent", r'\A n \in Node : pc[n] = "busy" => term[n] < sent'),
+        (
+            r"0 < sent => \E n \in Node : term[n] = 1",
+            r'0 < sent => (\E n \in Node : pc[n] = "busy" /\ term[n] = 1)',
+        ),
+        (r"\A n \in Node : n \in votes => term[n] < sent", None),
+        (r"\A n \in Node : term[n] < sent", None),
+    ],
+)
+def test_a_lemma_gets_the_guard_of_the_others(found: str, written: str | None, tmp_path: Path) -> None:
+    others = r'(\A a \in Node : pc[a] = "busy" => 0 < sent) /\ (\A b \in Node : pc[b] = "busy" => b \in log)'
+    (path := tmp_path / "M.tla").write_text(MODULE % rf"({found}) /\ {others}", encoding="utf-8")
+    defined = load_module(path).main.exports["Found"]
+    assert isinstance(defined, Defined)
+    lemmas = [*conjuncts(defined.definition.body)]
+    assert common_guard(lemmas[:2]) is None
+    common = common_guard(lemmas)
+    assert common is not None
+    formula = with_guard(lemmas[0], *common)
+    assert (formula and show(formula, ONE_LINE)) == written

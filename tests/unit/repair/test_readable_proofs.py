@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -110,3 +111,16 @@ def test_a_comment_goes_with_its_lemma_unless_a_person_has_changed_it(more: str,
     editor = ModuleEditor(f"---- MODULE M ----\n\\* Needed for Go to preserve Safe.{more}\nL == TRUE\n====")
     assert ("Needed" in editor.apply([editor.remove(editor.tree.units[0])])) == stays
     assert ("for Go" in editor.apply(editor.rename_in_comments({"Go": "Run"}))) == stays
+
+
+@pytest.mark.drill
+def test_overlapping_lemmas_shrink_to_those_of_the_textbook(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    for file in (Path(__file__).parents[3] / "specs/protocols").glob("TicketLock*"):
+        shutil.copy(file, ".")
+    assert run(["infer", "TicketLockLiveness.tla", "--write", "--jobs", "1"]) == 0
+    text = Path("TicketLockLivenessProof.tla").read_text(encoding="utf-8")
+    assert text.partition("IndInv ==")[2].partition("LEMMA")[0].count("/\\") <= 7
+    assert "IndInv => NoStarvationInv" in text and "MutualExclusion'" not in text

@@ -150,6 +150,11 @@ class Workbench:
             proved[index] = result.proved
         return proved
 
+    def briefly(self, obligations: Sequence[Obligation]) -> list[bool]:
+        """Whether the whole portfolio proves each obligation with a tenth of its budget."""
+        brief = replace(self._full, budget=self._full.budget / 10, refuter="", parts=False)
+        return [result.proved for result in self._checker.check(obligations, brief)]
+
     def attempts(self, obligations: Sequence[Obligation], effort: float) -> list[Result]:
         """The results of the first passes with this share of their budget."""
         self.status("shortening the proof")

@@ -10,6 +10,7 @@ only when a proof is written. Nothing of it is trusted: ``run`` checks the resul
     titles        names for the simplified lemmas
     trim          the premises and citations that each step needs
     needs         which action needs each lemma; the other lemmas are dropped
+    guards        lemmas under the condition that other lemmas have
     consequences  the conjuncts that others imply
     counting      lemmas about cardinalities that tlapm can instantiate
     run           all of these, and the check of the result

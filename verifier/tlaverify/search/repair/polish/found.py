@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Set
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -167,12 +167,22 @@ def _equivalence(proof: ProofOfCheck, lemma: Conjunct, new: Term) -> tuple[str, 
     return f"{invariant.types.name} => ({same})", by
 
 
-def provable(bench: Workbench, context: ProofModule, claims: list[tuple[str, ByProof]]) -> Iterator[bool]:
-    """Whether the first passes prove each statement at the end of the module.  They run on demand."""
+def provable(
+    bench: Workbench, context: ProofModule, claims: list[tuple[str, ByProof]], hard: Set[str] = frozenset()
+) -> Iterator[bool]:
+    """Whether the first passes prove each statement at the end of the module.  They run on demand.
+
+    hard  definitions that defeat the first passes.  A claim that expands one also gets the others, briefly.
+    """
     if not claims:
         return
     trials = [ModuleUnit("LEMMA", f"Trial__{i}", *claim) for i, claim in enumerate(claims)]
     known = (replace(unit, proof=None) for unit in context.units)
     version = bench.read(replace(context, units=(*known, *trials)).text())
-    for trial in trials:
-        yield not version.errors and not bench.suspects(version, f"{context.name}!{trial.name}")
+    for trial, (_, proof) in zip(trials, claims, strict=True):
+        if version.errors:
+            yield False
+        elif suspects := bench.suspects(version, f"{context.name}!{trial.name}"):
+            yield not hard.isdisjoint(proof.definitions) and all(bench.briefly(suspects))
+        else:
+            yield True

@@ -169,6 +169,24 @@ class SharedInvariant:
         for steps in (self.initially, self.preserved, self.implied):
             steps.update({n: without_premises(renamed_step(step, names), ()) for n, step in steps.items()})
 
+    def rename(self, old: str, new: str) -> None:
+        names = {old: new, f"<1>{old}": f"<1>{new}"}
+        for steps in (self.initially, self.preserved, self.implied):
+            renamed = [replace(renamed_step(s, names), label=names.get(n, n)) for n, s in steps.items()]
+            steps.clear()
+            steps.update({step.label: step for step in renamed})
+
+    def definitions_of(self, names: Iterable[str]) -> tuple[str, ...]:
+        """What a step must expand to use these conjuncts."""
+        return tuple(dict.fromkeys(d for name in names for d in citations(self.initially[name]).definitions))
+
+    def with_conjuncts(self, step: DraftStep, old: str, new: Sequence[str]) -> DraftStep:
+        """The step with these conjuncts in place of the premise ``old``.  Its proof is a single BY."""
+        premises = (name for premise in premises_of(step) for name in (new if premise == old else [premise]))
+        cited = citations(step)
+        proof = replace(cited, definitions=(*cited.definitions, *self.definitions_of(new)))
+        return without_premises(replace(with_premises(step, premises), proof=proof), {old}.difference(new))
+
     def assume_cited_conjuncts(self) -> None:
         """Assume ``TypeOK'`` instead of citing its step, which would give the solver Next a second time."""
         for name, step in self.preserved.items():

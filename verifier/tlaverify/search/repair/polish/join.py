@@ -22,8 +22,9 @@ from tlaverify.check.proofs.rename import (
     words_in,
 )
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.term import Apply, Kind, Term, conjunction, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Term, conjunction, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
+from tlaverify.search.infer.clauses.simplify import NUMBERS, clause_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.plan import THEOREMS
 from tlaverify.search.repair.polish.found import ProofOfCheck
@@ -49,6 +50,7 @@ class JoinedProofs:
     above, below  the units before and after the invariants, by their names.  The definitions for the
                   premises of temporal properties have titles, and stand below.
     required      the conjuncts that are more than lemmas: the properties, and the ``types``.
+    formulas      the formula of each conjunct that the module defines.
     reasons       for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
     theorems      the name of the final theorem of each proof.
     """
@@ -61,6 +63,7 @@ class JoinedProofs:
         self.invariants: Final[dict[Hashable, SharedInvariant]] = {}
         self.required: Final[set[str]] = set()
         self.types: Final[set[str]] = set()
+        self.formulas: Final[dict[str, Term]] = {}
         self.reasons: Final[dict[tuple[str, str], str]] = {}
         self.theorems: Final[list[str]] = []
         self._by_content: Final[dict[Hashable, str]] = {}
@@ -82,6 +85,15 @@ class JoinedProofs:
     @property
     def conjuncts(self) -> set[str]:
         return {name for invariant in self.invariants.values() for name in invariant.preserved}
+
+    @property
+    def over_numbers(self) -> set[str]:
+        """The lemmas that quantify over numbers.  They seldom have a term that can serve as a trigger."""
+        return {
+            name
+            for name, formula in self.formulas.items()
+            if any(bound.domain and is_builtin_of(bound.domain, NUMBERS) for bound in clause_of(formula)[0])
+        }
 
     def is_background(self, fact: str) -> bool:
         """Whether the fact is an assumption or a theorem that precedes the invariants."""
@@ -136,15 +148,32 @@ class JoinedProofs:
         """Remove a conjunct that no other step assumes."""
         del invariant.initially[lemma], invariant.preserved[lemma]
         if lemma in self.above and all(lemma not in other.preserved for other in self.invariants.values()):
-            self._replaced[lemma] = ""
+            self._replace_name(lemma, "")
 
     def subsume(self, invariant: SharedInvariant, weak: str, strong: str) -> None:
         """Use a conjunct in place of one that it implies."""
         invariant.subsume(weak, strong)
-        self._replaced.update(
-            {old: strong for old, new in self._replaced.items() if new == weak} | {weak: strong}
-        )
+        self._replace_name(weak, strong)
         self.reasons.update({(lemma, strong): a for (lemma, t), a in self.reasons.items() if t == weak})
+
+    def _replace_name(self, old: str, new: str) -> None:
+        earlier = [name for name, present in self._replaced.items() if present == old]
+        self._replaced.update(dict.fromkeys([*earlier, old], new))
+
+    def text(self, formula: Term) -> str:
+        return self._proofs[0].text(formula)
+
+    def restate(self, invariant: SharedInvariant, lemma: str, formula: Term) -> None:
+        """Give a lemma another formula, and a name that suits it.  The caller has adapted the steps."""
+        name = lemma
+        if lemma not in lemma_titles(formula)[:1]:
+            name = self._replaced[lemma] = self.new_name(self._title(formula) or "Lemma")
+            invariant.rename(lemma, name)
+        self.above[lemma] = replace(self.above[lemma], name=name, statement=self.text(formula))
+        for key in [*self.above]:  # keep the order
+            self.above[name if key == lemma else key] = self.above.pop(key)
+        self.formulas[name] = formula
+        self.reasons.clear()  # they were found for the old lemmas
 
     def context(self) -> ProofModule:
         """The module with just what the steps about conjuncts may cite."""
@@ -237,11 +266,15 @@ class JoinedProofs:
         if (content := canonical(formula)) not in self._by_content:
             title = f"{proof.theorem.removesuffix('Holds')}Inv" if is_goal else unit.name
             if not is_goal and unit.name != invariant.types.name:
-                title = next((n for n in lemma_titles(formula) if n not in self._taken), title)
+                title = self._title(formula) or title
             name = self._by_content[content] = self.new_name(title)
             comment = unit.comment or (Comment.RESTATED if is_goal else "")
             self.above[name] = replace(unit, name=name, statement=text, comment=comment)
+            self.formulas[name] = formula
         return self._by_content[content]
+
+    def _title(self, lemma: Term) -> str:
+        return next((name for name in lemma_titles(lemma) if name not in self._taken), "")
 
     def _invariant(self, proof: ProofOfCheck) -> SharedInvariant:
         """An assumption that fixes a constant would restrict all theorems, so it gets its own invariant."""

@@ -10,6 +10,7 @@ from tlaverify.check.session.certificate import certify_module, mismatch
 from tlaverify.search.repair.polish.consequences import derive_properties, drop_implied_lemmas
 from tlaverify.search.repair.polish.counting import cite_counting_lemmas
 from tlaverify.search.repair.polish.found import ProofOfCheck, simpler_lemmas
+from tlaverify.search.repair.polish.guards import use_common_guard
 from tlaverify.search.repair.polish.join import JoinedProofs
 from tlaverify.search.repair.polish.needs import drop_weaker_types, explain_lemmas
 from tlaverify.search.repair.polish.trim import drop_unreached_definitions, trim_steps
@@ -47,7 +48,8 @@ def polished(
 def _shorten(bench: Workbench, joined: JoinedProofs, is_final: bool) -> None:
     joined.drop_repeated_assumptions()
     drop_weaker_types(bench, joined)
-    drop_implied_lemmas(bench, joined)
+    use_common_guard(bench, joined)
+    drop_implied_lemmas(bench, joined, properties=is_final)
     trim_steps(bench, joined)
     explain_lemmas(bench, joined, prune=True)
     cite_counting_lemmas(bench, joined)

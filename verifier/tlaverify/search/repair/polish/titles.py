@@ -164,5 +164,7 @@ class _Words:
         bounds, body = open_bind(formula)
         if isinstance(body, Bind):  # a member of a family of sets, such as a quorum
             return "".join(first_words((self.value(b.domain) for b in bounds if b.domain), 1))
+        if formula.binder is Binder.EXISTS and is_builtin(body, "/\\"):
+            body = body.args[-1]  # the guards come first
         inner = self.claim(body)
         return inner and ("All" if formula.binder is Binder.FORALL else "Some") + inner
