@@ -6,6 +6,9 @@ import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+_SETTLING: list[None] = []
+"""An entry for each open ``settled`` block.  ``gc.get_freeze_count`` would visit every frozen object."""
+
 
 @contextmanager
 def uncollected() -> Iterator[None]:
@@ -21,7 +24,7 @@ def uncollected() -> Iterator[None]:
         yield
     finally:
         if enabled:
-            if not gc.get_freeze_count():
+            if not _SETTLING:
                 gc.freeze()
                 gc.unfreeze()
             gc.enable()
@@ -34,9 +37,11 @@ def settled() -> Iterator[None]:
     New objects are collected as usual.
     """
     gc.freeze()
+    _SETTLING.append(None)
     try:
         yield
     finally:
+        _SETTLING.pop()
         gc.unfreeze()
 
 
