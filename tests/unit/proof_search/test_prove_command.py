@@ -55,7 +55,7 @@ def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) ->
     assert {name: p["proved"] for name, p in output.items()} == {
         "Turns!TypeCorrect": True, "Turns!Order": True, "Turns!Least": True, "Turns!Few": False,
     }  # fmt: skip
-    assert said.returncode == 10
+    assert said.returncode == 11  # a counterexample to induction does not refute Few
 
     text = turns.read_bytes().decode()
     assert text.count("\n") == text.count("\r\n")
