@@ -117,7 +117,7 @@ def _with_derivation(unit: ModuleUnit, whole: str, step: DraftStep) -> ModuleUni
     if first.statement == own.statement and len(rest) == 1:
         return replace(unit, proof=StepsProof((replace(first, proof=own.proof), *rest)))
     citing = _cite_derivation(unit.proof, whole, step.label)
-    return citing and replace(unit, proof=StepsProof((own, *citing.steps)))
+    return None if citing is None else replace(unit, proof=StepsProof((own, *citing.steps)))
 
 
 def _cite_derivation(proof: StepsProof, whole: str, name: str) -> StepsProof | None:
