@@ -43,6 +43,8 @@ _SPARING_STATES: Final = 50_000
 """A lower limit does not reduce that room."""
 _LIVENESS_GROWTH: Final = 8
 """Liveness is checked again when the graph has grown by this factor."""
+_ELEMENTS_PER_TRANSITION: Final = 3
+"""Building and storing so many elements of a new value takes as long as a transition."""
 _WALK_LENGTH: Final = 200
 
 
@@ -75,6 +77,7 @@ class ModelChecker:
         self._memory: Final = MemoryWatch(resources.memory)
         self._workers: Final = WaveWorkers(self._space, self._memory, lambda: progress(self._reached))
         self._reached = ExplorationProgress(0, 0, 0)
+        self._charged_elements = 0
         self._checks: Final = Checks(
             model,
             self._space,
@@ -247,8 +250,10 @@ class ModelChecker:
                 self._check_liveness(parallel)
 
     def _take_stock(self) -> None:
-        """Report the progress, and measure the memory."""
-        graph = self._graph
+        """Charge for the new values, report the progress, and measure the memory."""
+        graph, stored = self._graph, self._space.layout.stored
+        new_elements, self._charged_elements = stored - self._charged_elements, stored
+        charge(Operation.TRANSITION, new_elements // _ELEMENTS_PER_TRANSITION)
         self._reached = ExplorationProgress(len(graph.parents), graph.depth(), len(graph.queue))
         # The caches stay small beside the graph, which is several times larger with edges.
         self._space.forest.room = len(graph.parents) // 4 + 4 * len(graph.edges)
