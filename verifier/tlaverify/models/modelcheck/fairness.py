@@ -60,7 +60,7 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
 
 def lacks_fair_behaviour(instance: Instance, limit: int, resources: Resources = ONE_PROCESS) -> bool:
     """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness."""
-    return has_fair_behaviour(instance, limit, resources) is False
+    return not looks_machine_closed(instance) and has_fair_behaviour(instance, limit, resources) is False
 
 
 def has_fair_behaviour(instance: Instance, limit: int, resources: Resources = ONE_PROCESS) -> bool | None:
