@@ -63,6 +63,8 @@ def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F]
             selectors.append(word)
             continue
         name, equals, value = word.partition("=") if word.startswith("--") else (word, "", "")
+        if word[:2] in names and word[2:].isdecimal():  # as in -j1
+            name, equals, value = word[:2], "=", word[2:]
         field = names.get(name)
         if field is None:
             return None
