@@ -95,6 +95,8 @@ def explore(
         if len(states) >= limit:
             return True
         if keep is not None and not keep(after) and (until is None or not until(after)):
+            if len(seen) < 2 * limit:  # many steps lead to the same state just outside the bounds
+                seen[after] = None
             return False
         seen[after] = None
         states.append(after)

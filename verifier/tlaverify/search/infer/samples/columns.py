@@ -382,6 +382,7 @@ def with_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> lis
     """Append the new columns to the rows; their bits begin at ``first``."""
     if not columns or not rows:
         return list(rows)
-    texts = [format(c, f"0{len(rows)}b") for c in reversed(columns)]
-    found = [int("".join(bits), 2) for bits in zip(*texts, strict=True)]
+    # A slice with a stride transposes the matrix of digits.
+    digits = "".join([format(c, f"0{len(rows)}b") for c in reversed(columns)])
+    found = [int(digits[start :: len(rows)], 2) for start in range(len(rows))]
     return [row | new << first for row, new in zip(rows, reversed(found), strict=True)]

@@ -9,7 +9,8 @@ from operator import itemgetter
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Symbol, Term, is_builtin_of
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
@@ -21,7 +22,8 @@ Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
 _MAX_SUCCESSORS: Final = 300
 _SOME: Final = 50
-"""The number of states in which a predicate is tried first."""
+_FEW: Final = 4
+"""The numbers of states in which a predicate is tried first."""
 
 
 def ones(bits: int) -> Iterable[int]:
@@ -207,7 +209,9 @@ class Sample:
     def always(self, predicate: Term) -> bool:
         """Whether a state predicate holds in all states. An undefined value counts as false."""
         test = self.instance.predicate(predicate)
-        some = self.states[:: len(self.states) // _SOME + 1]
+        # The evaluator decides a quantifier over Nat exactly, but a thousand times slower than the columns.
+        is_slow = any(is_builtin_of(t, ("Nat", "Int")) for t in subterms(predicate))
+        some = self.states[:: len(self.states) // (_FEW if is_slow else _SOME) + 1]
         return all(_holds(test, s, ()) for s in some) and self._where(_alone(predicate)) == [self.all]
 
     def varies(self, atom: Atom) -> bool:
