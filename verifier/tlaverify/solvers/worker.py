@@ -20,10 +20,12 @@ import sys
 import threading
 import traceback
 from collections.abc import Callable, Mapping
+from functools import partial
 from multiprocessing.connection import Connection
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.memory import limit_address_space, resident
 
 Progress = Callable[[object, float], None]
@@ -98,7 +100,8 @@ def serve(
     _die_with_parent()
     sys.setrecursionlimit(_RECURSION_LIMIT)
     threading.stack_size(_STACK_BYTES)
-    thread = threading.Thread(target=_loop, args=(connection, factory, settings, memory))
+    loop = partial(_loop, connection, factory, settings, memory)
+    thread = threading.Thread(target=with_room_for_frames, args=(loop,))
     thread.start()
     thread.join()
 

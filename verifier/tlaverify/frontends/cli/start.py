@@ -11,7 +11,7 @@ from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.quick import run_quickly
-from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.deep import more_recursion, with_room_for_frames
 from tlaverify.kernel.garbage import rarely_collected
 
 
@@ -20,7 +20,7 @@ def main() -> None:
     more_recursion()
     _open_streams()
     with rarely_collected():
-        sys.exit(run(sys.argv[1:]))
+        sys.exit(with_room_for_frames(lambda: run(sys.argv[1:])))
 
 
 def run(arguments: Sequence[str]) -> int:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from math import inf
 from typing import Final
 
 from tlaverify.encodings.encode import encode_named, hypotheses_of
@@ -49,7 +50,7 @@ class Hinting:
     ) -> None:
         """Prepare to use hints for one obligation.
 
-        on_query  called before each query, with its budget in nominal seconds.
+        on_query  called before queries, with the budget of each in nominal seconds.
         disabled  neither use nor learn a hint, because an earlier worker died doing so.
         """
         self._tools: Final = tools
@@ -153,8 +154,12 @@ class Hinting:
         units = plan.drivers[step.solver].units(seconds)
         attempts: list[Attempt] = []
         answered: list[tuple[Query, Outcome]] = []
+        announced = -inf
         for query in queries:
-            self._on_query(seconds)
+            # Most queries take a millisecond, and each message wakes the parent.  Its guard allows a minute.
+            if plan.timeout is not None or time.monotonic() > announced + 1:
+                self._on_query(seconds)
+                announced = time.monotonic()
             request = Request(
                 query.text,
                 budget=units,
