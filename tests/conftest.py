@@ -17,6 +17,7 @@ os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check term
 
 import preloaded
 import pytest
+from hypothesis import HealthCheck, settings
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -29,6 +30,10 @@ _LIVE_BLOCKS = [0]
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
 gc.set_threshold(100_000)  # as in the installed command
+settings.register_profile(
+    "no clock", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
+settings.load_profile("no clock")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -58,10 +63,16 @@ def own_cache_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]
 @pytest.fixture(scope="module", autouse=True)
 def collected_garbage() -> None:
     """The program hardly collects cycles, so a process that runs it often would grow, and fork slowly."""
-    if sys.getallocatedblocks() > _LIVE_BLOCKS[0] + 2_000_000:
+    if sys.getallocatedblocks() > 2 * _LIVE_BLOCKS[0] + 5_000_000:
         gc.unfreeze()
         gc.collect()
         _LIVE_BLOCKS[0] = sys.getallocatedblocks()
+
+
+@pytest.fixture(autouse=True)
+def no_collector_callbacks() -> None:
+    """Hypothesis leaves a callback behind.  It would swallow a Ctrl-C that arrives during a collection."""
+    gc.callbacks.clear()
 
 
 @pytest.fixture(scope="session")

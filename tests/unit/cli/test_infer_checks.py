@@ -76,7 +76,7 @@ def test_the_exit_code_follows_the_violated_checks(
 def test_a_violation_in_tlcs_reading_has_a_warning(
     capsys: pytest.CaptureFixture[str], module: str, operator: str
 ) -> None:
-    found = asked(capsys, f"{module}.tla")
+    found = asked(capsys, f"{module}.tla", "--budget", "0.05")
     assert found["exit"] == 10 and found["trace"]["conditions"]
     assert [d["message"].split()[0] for d in warnings_in(found)] == [operator]
 

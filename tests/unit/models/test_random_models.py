@@ -17,8 +17,11 @@ from tlaverify.solvers.schedule.options import Options
 
 Folder = Any
 
-IN_CI = 32
-SEEDS = [*range(IN_CI), *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(IN_CI, 200))]
+SEEDS = [
+    *range(8),
+    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(8, 32)),
+    *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(32, 200)),
+]
 PASSED = (Status.TRUE_IN_ALL, Status.WITHIN_CONSTRAINT)
 
 

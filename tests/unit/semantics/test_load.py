@@ -303,14 +303,12 @@ def test_reading_leaves_no_garbage_in_cycles(tmp_path: Path) -> None:
         assert sum(len(t.obligations) for t in made[0]) == 2 * theorems
         return found
 
-    gc.collect()
     with settled():  # what other tests have left behind would take seconds to look through, each time
         # the least of several: what runs beside the test may leave garbage, too
         assert min(leaves(40) for _ in range(4)) == min(leaves(10) for _ in range(4))
 
 
 def test_what_was_read_is_not_looked_through_for_garbage_at_once() -> None:
-    gc.collect()
     with uncollected():
         kept = [[n] for n in range(100_000)]
     assert gc.get_count()[0] < len(kept) // 10 and not gc.get_freeze_count()
