@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from itertools import islice
 from typing import Final, TypeAlias
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
-from tlaverify.search.inductive.checker import CellChecker, CellEffort
+from tlaverify.search.inductive.checker import CellChecker, CellEffort, ElaboratedProof
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
@@ -30,6 +31,7 @@ from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
 
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
+_FIRST_COLUMNS: Final = 2
 _MAX_PROOF_SEARCHES: Final = 4
 """``verify prove`` searches for proofs only if no more cells than this are unknown."""
 
@@ -89,11 +91,16 @@ class CellSolver:
         """Decide all cells, beginning with the plans of an earlier run. Raises KeyboardInterrupt."""
         for key in self.plans.keys() & remembered.keys():
             self.plans[key] = replace(remembered[key], premises=self._premises(key, remembered[key].premises))
+        is_selective = False
         if self._is_large:
             self._prove_plainly(remembered)
+            if not (is_selective := self._conjuncts_mislead()):
+                self._prove_from_all_conjuncts()
         else:
             self._checker.drop_unproved_conjectures(self.plans)
         self._rounds({key: self._quick_attempts(key) for key in self._open()})
+        if is_selective:
+            self._prove_from_all_conjuncts()
         self._rounds({key: self._long_attempts(key) for key in self._open()})
         if len(unknown := self._open()) <= _MAX_PROOF_SEARCHES and not (self.refuted or self._lack_types):
             for key in unknown:  # a proof can cite only earlier cells
@@ -105,16 +112,14 @@ class CellSolver:
         return self.plans | self.whole
 
     def _prove_plainly(self, remembered: Mapping[CellKey, CellPlan]) -> None:
-        """Decide what needs no circuit.  The open cells get their first plans back."""
-        first = dict(self.plans)
+        """Prove whole columns, and the cells whose premises an earlier run has selected."""
         # A column that needed selected premises last time would fail again as a whole.
         most = len({key.conjunct for key in remembered})
-        selective = [key for key in first if key in remembered and 0 < len(remembered[key].premises) < most]
+        selective = [
+            key for key in self.plans if key in remembered and 0 < len(remembered[key].premises) < most
+        ]
         self._prove_columns(skipped={key.column for key in selective})
         self._rounds({key: islice(self._quick_attempts(key), 1) for key in selective})
-        if not self._conjuncts_mislead():
-            self._prove_from_all_conjuncts()
-        self.plans.update({key: first[key] for key in self._open()})
 
     def _conjuncts_mislead(self) -> bool:
         """Whether an action preserves the types quickly only if the other conjuncts are not assumed.
@@ -130,6 +135,8 @@ class CellSolver:
         )
 
     def _prove_from_all_conjuncts(self) -> None:
+        """Decide what needs no circuit.  The open cells get their plans back."""
+        before = dict(self.plans)
         # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
         definitions = self._problem.system.definitions
         counting = {c.name for c in self._candidate.conjuncts if without_counting(c.formula, definitions)}
@@ -137,6 +144,7 @@ class CellSolver:
         self._rounds({key: self._plain_attempts(key) for key in self._open() if key not in postponed})
         self._rounds({key: self._implied_attempts(key) for key in self._open() if key.column})
         self._rounds({key: self._plain_attempts(key) for key in self._open() if key in postponed})
+        self.plans.update({key: before[key] for key in self._open()})
 
     def _prove_columns(self, skipped: set[int]) -> None:
         """Prove each column in one step that assumes and proves all conjuncts."""
@@ -146,16 +154,28 @@ class CellSolver:
         keys = [CellKey(WHOLE, column) for column in range(len(self._columns))]
         todo = [key for key in keys if key.column not in skipped]
         self._checker.drop_unproved_conjectures(dict.fromkeys(keys, plan))
-        for variant in dict.fromkeys((plan, *self._without_helpers(plan))):
-            proof = self._checker.elaborate(dict.fromkeys(keys, variant) | self.whole)
-            for key, reason in self._checker.check(proof, todo, CellEffort.FIRST_PASSES):
-                if not reason:
-                    self.whole[key] = variant
-                    for cell in (CellKey(name, key.column) for name in every):
-                        self.plans[cell] = replace(variant, premises=self._premises(cell, every))
-                        self.proved.add(cell)
-            if not (todo := [key for key in todo if key not in self.whole]):
-                return
+        variants = [*dict.fromkeys((plan, *self._without_helpers(plan)))]
+        elaborate = cache(lambda variant: self._checker.elaborate(dict.fromkeys(keys, variant)))
+        # What one action needs, others often need too.  So the batches grow, and the last success goes first.
+        size = _FIRST_COLUMNS
+        while todo:
+            batch, todo, size = todo[:size], todo[size:], size + 1
+            for variant in tuple(variants):
+                failed = self._try_columns(elaborate(variant), batch, variant)
+                if len(failed) < len(batch):
+                    variants.insert(0, variants.pop(variants.index(variant)))
+                if not (batch := failed):
+                    break
+
+    def _try_columns(self, proof: ElaboratedProof, keys: list[CellKey], plan: CellPlan) -> list[CellKey]:
+        """Record the columns that the plan proves, and return the others."""
+        for key, reason in self._checker.check(proof, keys, CellEffort.FIRST_PASSES):
+            if not reason:
+                self.whole[key] = plan
+                for cell in (CellKey(name, key.column) for name in self._conjuncts):
+                    self.plans[cell] = replace(plan, premises=self._premises(cell, plan.premises))
+                    self.proved.add(cell)
+        return [key for key in keys if key not in self.whole]
 
     def _without_helpers(self, plan: CellPlan) -> Iterator[CellPlan]:
         """The plan with the computed sets left unexpanded, and then also the large helpers."""
