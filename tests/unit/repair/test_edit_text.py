@@ -39,14 +39,17 @@ def test_any_citations_can_be_removed(proof: str) -> None:
     [
         ("BY A \\* why\n  DEF Gone", "BY A \\* why"),
         ("BY A, \\* why\n  Gone", "BY A \\* why"),
+        ("BY A,{Gone}DEF B", "BY A DEF B"),
+        ("BY{Gone} DEF B", "BY DEF B"),
+        ("BY Gone, A,\n Gone, /\\ B\n       /\\ C", "BY A, /\\ B\n" + " " * 19 + "/\\ C"),
         ("BY A, (* one *) (* two *) Gone, B", "BY A (* one *) (* two *) , B"),
     ],
 )
-def test_comments_stay_in_place_when_a_citation_is_removed(before: str, after: str) -> None:
+def test_comments_and_layout_survive_when_a_citation_is_removed(before: str, after: str) -> None:
     editor = module(f"THEOREM TRUE {before}")
     (theorem,) = editor.tree.units
     assert isinstance(theorem, ast.Theorem) and isinstance(theorem.proof, ast.By)
-    gone = {id(x) for x in (*theorem.proof.facts, *theorem.proof.defs) if editor.source(x) == "Gone"}
+    gone = {id(x) for x in (*theorem.proof.facts, *theorem.proof.defs) if "Gone" in editor.source(x)}
     assert editor.apply(editor.uncite(theorem.proof, gone)) == module(f"THEOREM TRUE {after}").text
 
 

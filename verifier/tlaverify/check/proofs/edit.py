@@ -212,7 +212,14 @@ class ModuleEditor:
             ranges.append((self.end(proof.facts[-1]), self.end(proof)))
         elif defs:
             ranges += self._item_ranges(proof.defs, defs)
-        return [edit for start, end in ranges for edit in self._erase_code(start, end)]
+        edits = [edit for start, end in ranges for edit in self._erase_code(start, end)]
+        if not no_facts:  # words must stay apart, as in BY a,(b)DEF c
+            edits += [
+                Edit(end, end, " ") for _, end in ranges if re.match(r"DEFS?\b", self.text[end : end + 5])
+            ]
+        if 0 in facts and self.text[(first := self.start(proof.facts[0])) - 1].isalpha():  # BY<1>1
+            edits.append(Edit(first, first, " "))
+        return edits
 
     def prove(self, node: ast.Theorem | ast.Step, draft: Draft) -> Edit:
         """Give a theorem or step the draft as its proof."""
@@ -241,10 +248,15 @@ class ModuleEditor:
         """Move the later lines of each bulleted list whose first bullet the edits move."""
         lists = [n.span for n in nodes(self.tree) if isinstance(n, ast.Junction)]
         shifts: dict[int, int] = {}
+        previous_end = displacement = 0
         for edit in edits:
             old, stop = self.text[edit.start : edit.end], self._line_end(edit.end)
-            before = self.text[self.text.rfind("\n", 0, edit.start) + 1 : edit.start]
-            shift = len((before + edit.text).rpartition("\n")[2]) - len((before + old).rpartition("\n")[2])
+            line_start = self.text.rfind("\n", 0, edit.start) + 1
+            carried = displacement if previous_end >= line_start else 0  # from earlier edits of this line
+            column = edit.start - line_start
+            displacement = _column_after(column + carried, edit.text) - _column_after(column, old)
+            # The lists that begin on this very line have already been moved by the earlier edits.
+            previous_end, shift = edit.end, displacement if "\n" in old else displacement - carried
             moved = (s for s in lists if edit.end <= self.offset(s.line, s.column) < stop)
             for line in {n for s in moved for n in range(s.line + 1, s.end_line + (s.end_column > 1))}:
                 shifts[line] = shifts.get(line, 0) + shift
@@ -300,3 +312,8 @@ def proof_text(node: ast.Theorem | ast.Step, draft: Draft) -> str:
 
 def _indent_lines(text: str, pad: str) -> str:
     return "\n".join(pad + line if line else line for line in text.split("\n"))
+
+
+def _column_after(column: int, text: str) -> int:
+    """Where the text ends if it begins in this column.  Columns count from 0."""
+    return len(text.rpartition("\n")[2]) if "\n" in text else column + len(text)
