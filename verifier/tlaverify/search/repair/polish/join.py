@@ -167,7 +167,8 @@ class JoinedProofs:
         """Give a lemma another formula, and a name that suits it.  The caller has adapted the steps."""
         name = lemma
         if lemma not in lemma_titles(formula)[:1]:
-            name = self._replaced[lemma] = self.new_name(self._title(formula) or "Lemma")
+            name = self.new_name(self._title(formula) or "Lemma")
+            self._replace_name(lemma, name)
             invariant.rename(lemma, name)
         self.above[lemma] = replace(self.above[lemma], name=name, statement=self.text(formula))
         for key in [*self.above]:  # keep the order
