@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tlaverify.kernel.binders import exists, open_bind
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.instance import Instance
@@ -26,6 +26,8 @@ def looks_machine_closed(instance: Instance) -> bool:
         return all(_closed_form(a, around) in listed for a in disjuncts(action, definitions, system.place))
 
     def is_closed(action: Term, around: tuple[Bound, ...]) -> bool:
+        if any(bound.domain and variables_in(bound.domain, definitions) for bound in around):
+            return False  # fairness ranges over the set's first value, but Next over its present one
         # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
         steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
         return is_listed(action, around) or (len(steps) == 1 and is_listed(steps[0], around))
