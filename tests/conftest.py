@@ -10,7 +10,8 @@ import subprocess
 import sys
 import sysconfig
 from collections.abc import Callable, Iterator
-from importlib import resources
+from importlib import import_module, resources
+from multiprocessing import forkserver
 from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
@@ -50,6 +51,22 @@ def pytest_xdist_auto_num_workers() -> int:
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """The longest tests first: one that began last would run alone."""
     items.sort(key=lambda item: not any(map(item.get_closest_marker, ("drill", "slow"))))
+
+
+def pytest_sessionfinish() -> None:
+    """pytest ends with five collections, each of which would take seconds."""
+    gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def preloaded_workers() -> None:
+    """Import once what each of some thousand workers would import on demand."""
+    if sys.platform == "linux":
+        modules = ["tlaverify.solvers.schedule.task", "tlaverify.explain.refute", "pysat.solvers"]
+        for name in modules:
+            import_module(name)
+        forkserver.set_forkserver_preload(modules)
+        forkserver.ensure_running()
 
 
 @pytest.fixture(scope="session", autouse=True)

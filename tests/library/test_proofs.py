@@ -71,6 +71,7 @@ def test_no_theorem_rests_on_itself() -> None:
     assert len(cited) >= 413, "a theorem that was proved is trusted again"
 
 
+@pytest.mark.slow
 def test_what_is_written_down_is_what_the_proofs_cite(tool: ModuleType) -> None:
     proved = {name: cited for file in PROOFS for name, cited in tool.proved_by(file).items()}
     written = (ROOT / "verifier/tlaverify/language/library/proved.json").read_text(encoding="utf-8")

@@ -63,6 +63,7 @@ def test_one_solver_alone_confirms_nothing(loaded: str, project: Path) -> None:
     assert "Twice!Step/goal is not confirmed by another solver: no pass" in said.stdout
 
 
+@pytest.mark.slow
 def test_the_ledger_holds_second_opinions(loaded: str, project: Path) -> None:
     """What a ledger does not list as unconfirmed is a regression; what it lists is none."""
     assert verify(loaded, project, "ledger", "update", "--no-cache").returncode == 0

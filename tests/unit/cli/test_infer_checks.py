@@ -331,6 +331,7 @@ Within == x <= Own!Limit
         ("SPECIFICATION Spec INVARIANT Small CONSTANT Max <- Five Max <- [Step]Two", 11),
     ],
 )
+@pytest.mark.slow
 def test_no_part_of_a_configuration_is_ignored(
     capsys: pytest.CaptureFixture[str], lines: str, code: int
 ) -> None:

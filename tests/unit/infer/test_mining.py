@@ -105,6 +105,7 @@ def answer(folder: Path, text: str, constants: str, budget: float = 1.0, jobs: i
 
 
 @pytest.mark.parametrize("name", MODELS)
+@pytest.mark.slow
 def test_the_invariant_is_proved_for_every_size(name: str, tmp_path: Path) -> None:
     text, constants, _ = MODELS[name]
     found = answer(tmp_path, text, constants)

@@ -257,6 +257,7 @@ OTHER_MODELS = {
 
 
 @pytest.mark.parametrize("case", OTHER_MODELS)
+@pytest.mark.slow
 def test_a_proof_does_not_hide_a_model_that_differs_from_the_specification(ask: Ask, case: str) -> None:
     lines, sections, flags, code = OTHER_MODELS[case]
     write("Model", "EXTENDS Integers, TLC", "VARIABLE x", *lines, "Spec == Init /\\ [][Next]_x")

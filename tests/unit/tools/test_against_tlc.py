@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from against_tlc import Verdict, answer, compared, verdict_about_model
 
 from tlaverify.check.session.prove import Prover
@@ -37,6 +38,7 @@ def test_a_violation_with_other_constants_is_counted_apart(tmp_path: Path) -> No
     assert compared(Verdict("violated"), own) == "OPPOSITE"
 
 
+@pytest.mark.slow
 def test_a_small_instance_does_not_stand_for_the_model(tmp_path: Path) -> None:
     own = answer(write_model(tmp_path, "INVARIANT Unprovable SYMMETRY Ones CHECK_DEADLOCK FALSE"), prove=True)
     assert own.answer == "none"

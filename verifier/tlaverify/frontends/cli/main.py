@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Sequence
-from functools import partial
+from functools import cache, partial
 from typing import Annotated, Any
 
 import typer
@@ -129,11 +129,16 @@ def _verify(
         raise typer.Exit
 
 
+@cache
+def _build_parser() -> Any:
+    return typer.main.get_command(app)
+
+
 def dispatch(arguments: Sequence[str]) -> int:
     """Parse the arguments with typer and run the command; returns its exit code.  Raises UsageProblem."""
     usage_error: Any = typer.BadParameter.__bases__[0]  # typer exports its UsageError only as this base class
     try:
-        code = typer.main.get_command(app).main([*arguments], prog_name="verify", standalone_mode=False)
+        code = _build_parser().main([*arguments], prog_name="verify", standalone_mode=False)
     except usage_error as error:
         return _usage(error, arguments)
     except typer.Exit as leave:
