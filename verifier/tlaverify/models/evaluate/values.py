@@ -129,15 +129,18 @@ class Model:
 class Function(dict["Value", "Value"]):
     """A function with a finite domain that is not ``1..n``.  ``function`` makes it; its hash is cached."""
 
-    __slots__ = ("_hash",)
-    _hash: int
+    __slots__ = ("known_hash",)
+    known_hash: int | None
+    """Hot code sets it to None at once, because the AttributeError takes longer than the hash."""
 
     def __hash__(self) -> int:  # type: ignore[override]
         try:
-            return self._hash
+            known = self.known_hash
         except AttributeError:
-            self._hash = hash(frozenset(self.items()))
-            return self._hash
+            known = None
+        if known is None:
+            known = self.known_hash = hash(frozenset(self.items()))
+        return known
 
     def __reduce__(self) -> tuple[object, ...]:
         return Function, (dict(self),)
@@ -240,6 +243,7 @@ else:  # the same for ``isinstance``
 def function(items: Mapping[Any, Value] | Iterable[tuple[Value, Value]]) -> FiniteFunction:
     """The function with these pairs of argument and value."""
     out = Function(items)
+    out.known_hash = None
     if not out:
         return ()
     if 1 in out:

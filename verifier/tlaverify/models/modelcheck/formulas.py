@@ -40,7 +40,10 @@ class CachedTerm:
         instance, reads = space.instance, space.instance.reads(term)
         self._space, self._term, self._bindings = space, term, bindings
         compiled = instance.steady_predicate if formula else instance.function
-        self._function, self._arguments = compiled(term, [s for s, _ in bindings]), [v for _, v in bindings]
+        self._function, self._arguments = (
+            compiled(term, [s for s, _ in bindings]),
+            tuple(v for _, v in bindings),
+        )
         self._now, self._after = space.projection(reads.now), space.projection(reads.after)
         self._is_step, self._split = bool(reads.after), invariant and not reads.after
         self._on_stuttering = is_builtin(term, "[]_") if is_builtin_of(term, ("[]_", "<<>>_")) else None
@@ -141,9 +144,10 @@ class CachedTerm:
             self._by_variables.clear()
         self._by_variables[index] = value
 
-    def _evaluate(self, *keys: int) -> Any:
+    def _evaluate(self, key: int, after: int | None = None) -> Any:
         space = self._space
-        found = space.instance.call(self._function, *map(space.state, keys), *self._arguments)
+        states = (space.state(key),) if after is None else (space.state(key), space.state(after))
+        found = space.instance.call(self._function, *states + self._arguments)
         self._plain_calls += 1
         if self._trackable and self._plain_calls >= space.cells_from:
             self._trackable = False

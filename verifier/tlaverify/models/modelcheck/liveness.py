@@ -142,7 +142,7 @@ class _Product:
     def __init__(self, automaton: Automaton, search: LassoSearch) -> None:
         self.transitions: Final = automaton.transitions
         self._tests, self._count = search.tests, search.count
-        self._pairs: list[tuple[StepFilter | None, StepFilter | None]] = []
+        self._pairs: list[tuple[StepFilter | None, StepFilter | None, set[int]]] = []
         self._parents, self._places = [-1] * len(search.initial), [0] * len(search.initial)
         self._postponed = {move.target: move.postponed for own in automaton.transitions for move in own}
         """All transitions to a node of the automaton postpone the same bits."""
@@ -206,7 +206,11 @@ class _Product:
         if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
             pairs.insert(0, StreettPair(both(stable), None))
         self._pairs = [
-            (select(p.stable) if p.stable else None, select(p.recurring) if p.recurring else None)
+            (
+                select(p.stable) if p.stable else None,
+                select(p.recurring) if p.recurring else None,
+                self._tests.unfair_stops[p],
+            )
             for p in pairs
         ]
         found = self._accepted(self._edges, self._components, ())
@@ -248,8 +252,13 @@ class _Product:
 
     def _cannot_stay(self, key: int) -> bool:
         """Whether stuttering for ever violates a pair.  Most components are such single states."""
-        for number, (stable, recurring) in enumerate(self._pairs):
+        for _, _, unfair in self._pairs:
+            if key in unfair:
+                self._count(0)
+                return True
+        for number, (stable, recurring, unfair) in enumerate(self._pairs):
             if not (recurring and recurring(key, (key,))) and not (stable and stable(key, (key,))):
+                unfair.add(key)
                 self._pairs.insert(0, self._pairs.pop(number))
                 self._count(2 * number + 2)
                 return True
@@ -277,7 +286,7 @@ class _Product:
                     return source, target
             return None
 
-        for number, (stable, recurring) in enumerate(self._pairs):
+        for number, (stable, recurring, _) in enumerate(self._pairs):
             if stable in applied:
                 continue
             if recurring is not None:

@@ -109,6 +109,7 @@ def _permuting(permutation: Mapping[Value, Value]) -> Callable[[Value], Value]:
             return image
         if isinstance(value, Function):
             image = Function({permute(k): permute(v) for k, v in value.items()})
+            image.known_hash = None
         elif isinstance(value, frozenset):
             image = frozenset(map(permute, value))
         elif isinstance(value, tuple):

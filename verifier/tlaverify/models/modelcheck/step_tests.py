@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from functools import cache, partial
 from itertools import filterfalse, islice
@@ -15,6 +16,7 @@ from tlaverify.models.modelcheck.formulas import CachedTerm
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, GroundTerm, compile_ground
 from tlaverify.models.modelcheck.machine_closure import action_name
 from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.tableau import StreettPair
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
 from tlaverify.models.modelcheck.trees import TreeNode
 from tlaverify.models.states.instance import FAILURES, Instance
@@ -41,6 +43,8 @@ class StepTests:
         self._atom = cache(partial(CachedTerm, space, formula=True, invariant=False))
         self._generated, self._cells_from = cache(partial(_GeneratedSteps, space)), space.cells_from
         self._tests: dict[Ltl, StepTest] = {}
+        self.unfair_stops: Final[defaultdict[StreettPair, set[int]]] = defaultdict(set)
+        """For a fairness condition, keys in which stuttering violates it.  Each product meets them."""
 
     def __call__(self, formula: Ltl) -> StepTest:
         if formula not in self._tests:

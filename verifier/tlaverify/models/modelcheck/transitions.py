@@ -199,7 +199,8 @@ class CachedTransitions:
         action.misses += 1
         if not case.codes:
             if not action.stores:
-                return [(action.number, change) for change in self._changes(action, key)]
+                changes = self._changes(action, key)
+                return [(action.number, change) for change in changes] if changes else ()
             changes, reads = self._changes(action, key), [action.depends.cells]
         else:
             state, rows = TrackedState(space.tracker, key), []

@@ -93,15 +93,20 @@ class SplitFunction(StatePart):
         self.spare, self.entries, self.domains, self._type = spare, entries, spare.domains, form
         self.field = layout.projection([spare, *entries.values()])
         self.values, self.codes = Memo(self._decode, _RECENT_FUNCTIONS), Memo(self._encode, _RECENT_FUNCTIONS)
-        self._fields = [(part.values, part.field) for part in entries.values()]
+        self._fields = [(argument, part.values, part.field) for argument, part in entries.items()]
         self._codes = [part.codes for part in entries.values()]
         spare.values[0] = None  # this code means that the entries hold the value
 
     def _decode(self, code: int) -> Any:
         if code & self.spare.field.mask:
             return self.spare.values[code]
-        found = [values[code & field.mask] for values, field in self._fields]
-        return tuple(found) if self._type is tuple else Function(zip(self.entries, found, strict=True))
+        if self._type is tuple:
+            return tuple([values[code & field.mask] for _, values, field in self._fields])
+        found = Function()
+        found.known_hash = None
+        for argument, values, field in self._fields:
+            found[argument] = values[code & field.mask]
+        return found
 
     def _encode(self, value: Any) -> int:
         if type(value) is self._type and len(value) == len(self.entries):

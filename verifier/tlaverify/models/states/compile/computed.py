@@ -132,7 +132,7 @@ def _except(f: Any, x: Any, value: Any) -> Any:
             if len(_EXCEPT_CACHE) >= _MAX_EXCEPT_CACHE:
                 _EXCEPT_CACHE.clear()
             out = Function(f)
-            out[x] = value
+            out[x], out.known_hash = value, None
             known = _EXCEPT_CACHE[key] = out, f
         return known[0]
     member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
@@ -141,8 +141,10 @@ def _except(f: Any, x: Any, value: Any) -> Any:
 
 def update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
     """``[f EXCEPT ![x] = change(@)]``."""
-    inside = 0 < x <= len(f) if type(f) is tuple and type(x) is int else type(f) is Function and x in f
-    return _except(f, x, change(apply(f, x)) if inside else None)
+    if type(f) is Function and x in f:
+        return _except(f, x, change(f[x]))
+    inside = type(f) is tuple and type(x) is int and 0 < x <= len(f)
+    return _except(f, x, change(f[x - 1]) if inside else None)
 
 
 def _domain(f: Any) -> Value:
@@ -159,6 +161,7 @@ def _interval(low: int, high: int) -> frozenset[Value]:
     return frozenset(range(low, high + 1))
 
 
+_EXHAUSTED: Final = object()
 _MAX_PRODUCT_BITS: Final = 10_000
 
 
@@ -273,7 +276,7 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         """Whether ``states`` is non-empty. Raises Undecided if it is empty after only a partial search."""
         before, reach.cut = reach.cut, False
         try:
-            found, cut = any(True for _ in states), reach.cut
+            found, cut = next(states, _EXHAUSTED) is not _EXHAUSTED, reach.cut
         finally:
             reach.cut = before
         if cut and not found:

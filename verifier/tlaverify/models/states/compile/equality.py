@@ -15,7 +15,16 @@ from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.kinds import ANY, common, kind_of
 from tlaverify.models.evaluate.lazy import Powerset
 from tlaverify.models.evaluate.rules import STRICT
-from tlaverify.models.evaluate.values import Boolean, LazySet, Model, Undecided, Undefined, Value, to_text
+from tlaverify.models.evaluate.values import (
+    Boolean,
+    Function,
+    LazySet,
+    Model,
+    Undecided,
+    Undefined,
+    Value,
+    to_text,
+)
 from tlaverify.models.evaluate.work import Work
 from tlaverify.models.states.problems import Unspecified
 
@@ -50,7 +59,17 @@ def same(a: Value, b: Value, by_size: bool = False) -> bool:
     kind = type(a)
     if kind is Model or type(b) is Model or (kind is type(b) and (kind in _ATOMS or not a or not b)):
         return False
+    if type(a) is Function and type(b) is Function and _are_flat_and_alike(a, b):
+        return False
     return common(kind_of(a), kind_of(b)) is None and bool(ask("=", a, b, by_size=by_size))
+
+
+def _are_flat_and_alike(a: Function, b: Function) -> bool:
+    """Whether both are records of atoms, of the same type in each field.  New records need no kinds then."""
+    for field, value in a.items():
+        if type(value) not in _ATOMS or type(field) is not str or type(b.get(field)) is not type(value):
+            return False
+    return len(a) == len(b)
 
 
 def member(x: Value, s: Value, by_size: bool = False) -> bool:
