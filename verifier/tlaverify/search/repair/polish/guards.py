@@ -15,7 +15,6 @@ from dataclasses import replace
 from itertools import compress
 from typing import Final
 
-from tlaverify.check.proofs.rename import words_in
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
@@ -83,8 +82,7 @@ def _try_restating(
     bench: Workbench, joined: JoinedProofs, invariant: SharedInvariant, lemma: str, formula: Term
 ) -> None:
     steps, every = [invariant.preserved[lemma], *invariant.users_of(lemma)], [*invariant.preserved]
-    is_used_later = any(unit.proof and lemma in words_in(unit.text()) for unit in joined.below.values())
-    if is_used_later or not can_change_premise(steps, lemma):
+    if not can_change_premise(steps, lemma):
         return
     context, unit = joined.context(), replace(joined.above[lemma], statement=joined.text(formula))
     context = replace(context, units=tuple(unit if u.name == lemma else u for u in context.units))

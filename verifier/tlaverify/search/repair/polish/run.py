@@ -35,7 +35,7 @@ def polished(
         forms = [replace(proof, abbreviated=shorter) for proof in proofs]
         joined = JoinedProofs(forms, simpler_lemmas(bench, proofs) if simpler else {}, shared)
         if shorter:
-            _shorten(bench, joined, is_final=finish is not None)
+            _shorten(bench, joined, is_final=finish is not None, restate=simpler)
         else:
             explain_lemmas(bench, joined, prune=False)
         version = bench.read(joined.module().text())
@@ -45,11 +45,13 @@ def polished(
     return None
 
 
-def _shorten(bench: Workbench, joined: JoinedProofs, is_final: bool) -> None:
+def _shorten(bench: Workbench, joined: JoinedProofs, is_final: bool, restate: bool) -> None:
+    """``restate``: whether to make the changes that a later theorem may not survive."""
     joined.drop_repeated_assumptions()
     drop_weaker_types(bench, joined)
-    use_common_guard(bench, joined)
-    drop_implied_lemmas(bench, joined, properties=is_final)
+    if restate:
+        use_common_guard(bench, joined)
+    drop_implied_lemmas(bench, joined, properties=is_final and restate)
     trim_steps(bench, joined)
     explain_lemmas(bench, joined, prune=True)
     cite_counting_lemmas(bench, joined)
