@@ -11,7 +11,7 @@ from test_strategies import found
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 PROOFS = Path(__file__).parents[2] / "data" / "proofs"
 
@@ -44,6 +44,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
         ("Seats", "Outside", r"{x \in S : x \notin x}"),
     ],
 )
+@pytest.mark.drill
 def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert proved and words in proof, proof

@@ -284,15 +284,16 @@ def test_it_is_always_some_process_that_leads_on(
     assert not true or "\\E p \\in Proc : in[p]" in text
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(
     ("name", "rule", "true"),
     [
-        ("Double", "NatInduction", True), ("Triple", "NatInduction", False),
-        ("Max", "FS_Induction", True), ("MaxOfAny", "FS_Induction", False),
-        ("Natural", "DEF Sum", True),
+        pytest.param("Double", "NatInduction", True, marks=pytest.mark.drill),
+        ("Triple", "NatInduction", False),
+        pytest.param("Max", "FS_Induction", True, marks=pytest.mark.drill),
+        ("MaxOfAny", "FS_Induction", False),
+        pytest.param("Natural", "DEF Sum", True, marks=pytest.mark.drill),
     ],
-)  # fmt: skip
+)
 def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Inductive.tla"
     path.write_text(INDUCTIVE, encoding="utf-8")
@@ -301,8 +302,14 @@ def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: Sq
     assert rule in text or not true
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize(("name", "true"), [("OneMore", True), ("SomeMore", False), ("Records", True)])
+@pytest.mark.parametrize(
+    ("name", "true"),
+    [
+        pytest.param("OneMore", True, marks=pytest.mark.drill),
+        ("SomeMore", False),
+        pytest.param("Records", True, marks=pytest.mark.drill),
+    ],
+)
 def test_sets_are_finite_by_what_they_are_made_of(
     tmp_path: Path, name: str, true: bool, answers: SqliteCache
 ) -> None:
@@ -466,14 +473,17 @@ THEOREM Never == v' \in Nat /\ v' > 2 => \A a, b, c \in Nat \ {0} : a^v + b^v # 
 """
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(
     ("name", "true"),
     [
-        ("NoneCovers", True), ("SomeCovers", False), ("Composed", True), ("Reversed", False),
-        ("Later", True), ("Never", False),
+        pytest.param("NoneCovers", True, marks=pytest.mark.drill),
+        ("SomeCovers", False),
+        pytest.param("Composed", True, marks=pytest.mark.drill),
+        ("Reversed", False),
+        pytest.param("Later", True, marks=pytest.mark.drill),
+        ("Never", False),
     ],
-)  # fmt: skip
+)
 def test_what_no_solver_names_is_named(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Naming.tla"
     path.write_text(NAMING, encoding="utf-8")

@@ -150,9 +150,13 @@ CLASSICS = {
 
 @pytest.mark.drill
 @pytest.mark.parametrize("name", CLASSICS)
-def test_the_classics_are_proved_and_their_mutants_have_lassos(ask: Ask, name: str) -> None:
-    goal, old, new, missing = CLASSICS[name]
+def test_the_classics_are_proved(ask: Ask, name: str) -> None:
     assert ask(f"{name}.tla")["exit"] == 0
+
+
+@pytest.mark.parametrize("name", CLASSICS)
+def test_the_mutants_of_the_classics_have_lassos(ask: Ask, name: str) -> None:
+    goal, old, new, missing = CLASSICS[name]
     change(f"{name}.tla", old, new)
     answer = ask(f"{name}.tla", "-p", goal)
     assert (answer["exit"], answer[goal]["temporal"]["missing"]) == (10, missing)
@@ -249,9 +253,9 @@ def test_an_action_may_filter_a_queue(ask: Ask) -> None:
 @pytest.mark.parametrize(
     ("model", "component", "old", "new"),
     [
-        pytest.param("Turns", "advances: turn", "turn' = 1 - p", "turn' = turn", marks=pytest.mark.drill),
+        ("Turns", "advances: turn", "turn' = 1 - p", "turn' = turn"),
         ("Spin", "holds throughout: \\E q \\in Proc", "lock' = FALSE", "lock' = TRUE"),
-        pytest.param("Pipeline", "m <= ", "![n + 1] =", "![1] =", marks=pytest.mark.drill),
+        ("Pipeline", "m <= ", "![n + 1] =", "![1] ="),
     ],
 )
 def test_rankings_for_listed_processes_for_some_process_and_along_a_line(
