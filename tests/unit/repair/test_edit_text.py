@@ -42,6 +42,10 @@ def test_any_citations_can_be_removed(proof: str) -> None:
         ("BY A,{Gone}DEF B", "BY A DEF B"),
         ("BY{Gone} DEF B", "BY DEF B"),
         ("BY Gone, A,\n Gone, /\\ B\n       /\\ C", "BY A, /\\ B\n" + " " * 19 + "/\\ C"),
+        (
+            f"BY Gone, /\\ A\n{'':22}/\\ B, \\/ C\n{'':28}\\/ D",
+            f"BY /\\ A\n{'':16}/\\ B, \\/ C\n{'':22}\\/ D",
+        ),
         ("BY A, (* one *) (* two *) Gone, B", "BY A (* one *) (* two *) , B"),
     ],
 )

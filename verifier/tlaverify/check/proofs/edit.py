@@ -247,6 +247,7 @@ class ModuleEditor:
     def _realign_lists(self, edits: Sequence[Edit]) -> Iterator[Edit]:
         """Move the later lines of each bulleted list whose first bullet the edits move."""
         lists = [n.span for n in nodes(self.tree) if isinstance(n, ast.Junction)]
+        lists.sort(key=lambda span: span.line)
         shifts: dict[int, int] = {}
         previous_end = displacement = 0
         for edit in edits:
@@ -257,8 +258,11 @@ class ModuleEditor:
             displacement = _column_after(column + carried, edit.text) - _column_after(column, old)
             # The lists that begin on this very line have already been moved by the earlier edits.
             previous_end, shift = edit.end, displacement if "\n" in old else displacement - carried
-            moved = (s for s in lists if edit.end <= self.offset(s.line, s.column) < stop)
-            for line in {n for s in moved for n in range(s.line + 1, s.end_line + (s.end_column > 1))}:
+            moved: set[int] = set()
+            for span in lists:  # a list that begins on a moved line moves, too
+                if span.line in moved or edit.end <= self.offset(span.line, span.column) < stop:
+                    moved.update(range(span.line + 1, span.end_line + (span.end_column > 1)))
+            for line in moved:
                 shifts[line] = shifts.get(line, 0) + shift
         for line, shift in shifts.items():
             at = self.offset(line)
