@@ -40,11 +40,18 @@ def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> It
             yield part
 
 
-def components(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
-    """The parts of nested tuples, with definitions expanded: the variables of ``vars``."""
-    term = unfold_head(term, definitions)
-    if is_builtin(term, "<<>>"):
-        for part in term.args:
-            yield from components(part, definitions)
-    else:
+def components(
+    term: Term, definitions: Mapping[Symbol, Definition], keep_names: bool = False
+) -> Iterator[Term]:
+    """The parts of nested tuples, with definitions expanded: the variables of ``vars``.
+
+    keep_names  whether a part that is no variable stays as it is written.
+    """
+    inner = unfold_head(term, definitions)
+    if is_builtin(inner, "<<>>"):
+        for part in inner.args:
+            yield from components(part, definitions, keep_names)
+    elif keep_names and not (isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE):
         yield term
+    else:
+        yield inner

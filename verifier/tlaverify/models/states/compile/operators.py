@@ -154,7 +154,8 @@ def _truth_case(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 
 def _unchanged(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    parts = components(args[0], w.facts.definitions)
+    # The definitions of a refinement mapping remember their values, but only if they are called.
+    parts = components(args[0], w.facts.definitions, keep_names=True)
     return FORMULAS["/\\"](w, tuple(builtin("=", builtin("'", p), p) for p in parts), here)
 
 
