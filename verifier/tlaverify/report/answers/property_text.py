@@ -168,7 +168,7 @@ def proved_line(name: str, attempt: ProofAttempt) -> str:
         how = f"with {plural(len(outcome.lemmas), 'lemma')}" if outcome.lemmas else "without lemmas"
     else:
         how = "by the strategies of verify prove"
-    count = "" if checked is None else f" ({len(checked.results)} obligations)"
+    count = "" if checked is None else f" ({plural(len(checked.results), 'obligation')})"
     return f"{name} is proved for constants of every size, {how}{count}"
 
 

@@ -160,7 +160,8 @@ def proved_sentence(name: str, found: Synthesised) -> str:
     """The verdict for a complete proof."""
     how = f"with {plural(len(found.lemmas), 'lemma')}" if found.lemmas else "without lemmas"
     how = f"for each of its {found.states} states" if found.states else how
-    said = f"{name} is proved for constants of every size, {how} ({len(found.checked.results)} obligations)"
+    obligations = plural(len(found.checked.results), "obligation")
+    said = f"{name} is proved for constants of every size, {how} ({obligations})"
     if not found.unmet:
         return said
     holds = "holds" if len(found.unmet) == 1 else "hold"

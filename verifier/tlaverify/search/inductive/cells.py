@@ -155,7 +155,11 @@ class CellSolver:
         todo = [key for key in keys if key.column not in skipped]
         self._checker.drop_unproved_conjectures(dict.fromkeys(keys, plan))
         variants = [*dict.fromkeys((plan, *self._without_helpers(plan)))]
-        elaborate = cache(lambda variant: self._checker.elaborate(dict.fromkeys(keys, variant)))
+
+        @cache
+        def elaborate(variant: CellPlan) -> ElaboratedProof:
+            return self._checker.elaborate(dict.fromkeys(keys, variant))
+
         # What one action needs, others often need too.  So the batches grow, and the last success goes first.
         size = _FIRST_COLUMNS
         while todo:
