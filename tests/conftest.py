@@ -20,6 +20,7 @@ import preloaded
 import pytest
 from hypothesis import HealthCheck, settings
 
+from tlaverify.solvers.pool import _interrupts_blocked
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
@@ -66,7 +67,8 @@ def preloaded_workers() -> None:
         for name in modules:
             import_module(name)
         forkserver.set_forkserver_preload(modules)
-        forkserver.ensure_running()
+        with _interrupts_blocked(tracked=True):  # as in the program: workers inherit the server's signal mask
+            forkserver.ensure_running()
 
 
 @pytest.fixture(scope="session", autouse=True)
