@@ -44,7 +44,7 @@ _SPARING_STATES: Final = 50_000
 _LIVENESS_GROWTH: Final = 8
 """Liveness is checked again when the graph has grown by this factor."""
 _ELEMENTS_PER_TRANSITION: Final = 3
-"""Building and storing so many elements of a new value takes as long as a transition."""
+"""So many elements of a new value count as one transition.  This is an estimate, not a measurement."""
 _WALK_LENGTH: Final = 200
 
 

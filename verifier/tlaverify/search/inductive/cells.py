@@ -32,6 +32,7 @@ from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
 _FIRST_COLUMNS: Final = 2
+"""The size of the first batch: Init, and one action that shows which helpers to leave unexpanded."""
 _MAX_PROOF_SEARCHES: Final = 4
 """``verify prove`` searches for proofs only if no more cells than this are unknown."""
 

@@ -209,7 +209,7 @@ class Sample:
     def always(self, predicate: Term) -> bool:
         """Whether a state predicate holds in all states. An undefined value counts as false."""
         test = self.instance.predicate(predicate)
-        # The evaluator decides a quantifier over Nat exactly, but a thousand times slower than the columns.
+        # The evaluator decides a quantifier over Nat exactly, but far more slowly than the columns.
         is_slow = any(is_builtin_of(t, ("Nat", "Int")) for t in subterms(predicate))
         some = self.states[:: len(self.states) // (_FEW if is_slow else _SOME) + 1]
         return all(_holds(test, s, ()) for s in some) and self._where(_alone(predicate)) == [self.all]
