@@ -256,7 +256,7 @@ class ModelChecker:
         charge(Operation.TRANSITION, new_elements // _ELEMENTS_PER_TRANSITION)
         self._reached = ExplorationProgress(len(graph.parents), graph.depth(), len(graph.queue))
         # The caches stay small beside the graph, which is several times larger with edges.
-        self._space.forest.room = len(graph.parents) // 4 + 4 * len(graph.edges)
+        self._space.forest.room = len(graph.parents) // 4 + 4 * len(graph.edges.following)
         self._memory.planned = graph.next_growth() if graph.queue else 0
         self._workers.pulse()
 
@@ -271,7 +271,7 @@ class ModelChecker:
         if not coverage.states or not due or self.out_of_memory:
             return
         self._traversal.end_waves()
-        search = LassoSearch(graph.parents, graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
+        search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
         search.rule_out(due.values(), self._workers, self._traversal.jobs(parallel))
         for check, formula in due.items():
             try:
@@ -296,12 +296,12 @@ class ModelChecker:
     def _require_values(self, check: Check) -> None:
         """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""
         tests, predicates = self._checks.tests, self._checks.predicates[check]
-        keys = [*islice(self._graph.edges, self._evaluated.get(check, 0), None)]
+        keys = self._graph.edges.expanded()[self._evaluated.get(check, 0) :]
         with suppress(NotExplored):
             for start, predicate in product(range(0, len(keys), STATES_PER_BATCH), predicates):
                 tests.require_values(predicate, keys[start : start + STATES_PER_BATCH])
                 self._workers.pulse()
-            self._evaluated[check] = len(self._graph.edges)
+            self._evaluated[check] = len(self._graph.edges.following)
             return
         for key, holds in product(keys, map(tests, predicates)):  # find the first state with an error
             charge(Operation.TRANSITION)

@@ -14,6 +14,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch, Resources
@@ -36,6 +37,8 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
 
     def is_allowed(formula: Term) -> Term:
         inner = unfold_head(formula, definitions)
+        if not inner.free and looks_machine_closed(instance, [inner]):
+            return builtin("TRUE")  # each test compiles all of Next again
         if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
             bounds, body = open_bind(inner)
             return forall(bounds, is_allowed(body))
@@ -87,27 +90,29 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
     instance, tests = space.instance, StepTests(space)
     fairness = fairness_of(instance)
     initial = iter(instance.all_initial())
-    graph: dict[int, Sequence[int]] = {}
+    edges = NumberedEdges()
     roots: list[int] = []
     stack: list[int] = []
     size = _FIRST_STATES
     while True:
-        while len(graph) < size:
+        while len(edges.following) < size:
             memory.check()
             if not stack:
                 stack += map(space.key, islice(initial, 1))
                 roots += stack
             if not stack:
                 break
-            if (key := stack.pop()) not in graph:
-                graph[key] = [after for after in space.successors(key) if after != key]
-                stack += graph[key]
+            key = stack.pop()
+            if edges.numbers[key] not in edges.following:
+                others = [after for after in space.successors(key) if after != key]
+                edges.add([(key, *others)])
+                stack += others
         if not roots:
             return None
-        search = LassoSearch({*graph, *stack}, roots, graph, tests, memory.check)
+        search = LassoSearch(roots, edges, tests, memory.check)
         if search.find(fairness) is not None:
             return True
-        if len(graph) < size:
+        if len(edges.following) < size:
             return False
         if size > limit:
             return None

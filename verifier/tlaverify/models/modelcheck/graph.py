@@ -3,12 +3,40 @@
 from __future__ import annotations
 
 import sys
-from collections import Counter, deque
-from collections.abc import Callable, Sequence
+from collections import Counter, defaultdict, deque
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
+from itertools import count
+from typing import Final
 
 from tlaverify.models.modelcheck.results import ActionCoverage
 from tlaverify.models.systems.system import Action
+
+
+class NumberedEdges:
+    """The steps between states, for the search for lassos.
+
+    Keys are large and slow to hash, and each case of a formula goes through all edges.  So states get
+    numbers.  This happens during the exploration, while the workers have other things to do.
+
+    numbers    the number of each key, in ascending order.  Looking up a new key gives it the next one.
+    following  for the number of each expanded state, that number and those of its other successors.
+    """
+
+    def __init__(self) -> None:
+        self.numbers: Final[defaultdict[int, int]] = defaultdict(count().__next__)
+        self.following: Final[dict[int, tuple[int, ...]]] = {}
+
+    def add(self, rows: Iterable[Iterable[int]]) -> None:
+        """Record expanded states.  A row has the key of a state, and then those of its other successors."""
+        number = self.numbers.__getitem__
+        for row in rows:
+            numbered = tuple(map(number, row))
+            self.following[numbered[0]] = numbered
+
+    def expanded(self) -> list[int]:
+        """The keys of the expanded states, in the order in which they were added."""
+        return [*map([*self.numbers].__getitem__, self.following)]
 
 
 @dataclass(slots=True)
@@ -18,7 +46,7 @@ class ExploredGraph:
     fingerprint  maps the keys of states that count as the same to one number; None if all keys differ.
     parents      for the fingerprint of each state, the key of its predecessor on a shortest path.
     queue        the states that are not expanded yet.
-    edges        the other successors of each expanded state, as long as liveness is checked.
+    edges        the steps of the expanded states, as long as liveness is checked.
     rejected     the constraints that have rejected a state or a step.
     taken        for the index of each action, the number of its steps.
     found        the same for the steps that have led to a new state.
@@ -30,7 +58,7 @@ class ExploredGraph:
     parents: dict[int, int | None] = field(default_factory=dict)
     queue: deque[int] = field(default_factory=deque)
     roots: list[int] = field(default_factory=list)
-    edges: dict[int, Sequence[int]] = field(default_factory=dict)
+    edges: NumberedEdges = field(default_factory=NumberedEdges)
     rejected: dict[str, None] = field(default_factory=dict)
     taken: Counter[int] = field(default_factory=Counter)
     found: Counter[int] = field(default_factory=Counter)
@@ -63,7 +91,7 @@ class ExploredGraph:
 
     def next_growth(self) -> int:
         """The bytes that are allocated at once when the tables double."""
-        return 2 * (sys.getsizeof(self.parents) + sys.getsizeof(self.edges))
+        return 2 * sum(map(sys.getsizeof, (self.parents, self.edges.numbers, self.edges.following)))
 
     def by_action(self, actions: Sequence[Action]) -> tuple[ActionCoverage, ...]:
         """The counts of the system's actions.  Several calls of one definition share a row."""

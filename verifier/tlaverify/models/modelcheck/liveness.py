@@ -9,7 +9,6 @@ Sources: R. Tarjan, "Depth-first search and linear graph algorithms" (1972); E. 
 
 from __future__ import annotations
 
-import itertools
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -20,6 +19,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.simplify import simplify_formula
 from tlaverify.models.modelcheck.step_tests import StepFilter, StepTest, StepTests
 from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
@@ -45,40 +45,21 @@ class StateLasso:
 class LassoSearch:
     """Searches in one graph.
 
-    states  each key of the graph once.
-    graph   the successors of each key.  A key without an entry can only stutter.
-    pulse   is called now and then, and may raise an exception to end the search.
+    initial  the keys of the initial states.
+    edges    a state that is not expanded in them can only stutter.
+    pulse    is called now and then, and may raise an exception to end the search.
     """
 
     def __init__(
-        self,
-        states: Iterable[int],
-        initial: Sequence[int],
-        graph: _Edges,
-        tests: StepTests,
-        pulse: Callable[[], None],
+        self, initial: Sequence[int], edges: NumberedEdges, tests: StepTests, pulse: Callable[[], None]
     ) -> None:
         self.tests, self.count = tests, _Effort(pulse).count
         self._empty: set[Automaton] = set()
         """The automata that accept no behaviour of the graph."""
         self._product: _Product | None = None
-        # Keys are slow to hash, and each case of a formula goes through the edges.  So states get numbers.
-        numbers = dict(zip(states, itertools.count()))
-        self.initial: Final = [numbers.setdefault(key, len(numbers)) for key in dict.fromkeys(initial)]
-        self.keys: Final = [*numbers]
-        self._graph, self._number = graph, numbers.__getitem__
-        self._following: list[tuple[int, ...]] = [()] * len(self.keys)
-        self.count(len(self.keys) // 2)
-
-    def following(self, state: int) -> tuple[int, ...]:
-        """The numbers of a state and its successors."""
-        if not (found := self._following[state]):
-            found = self._following[state] = (
-                state,
-                *map(self._number, self._graph.get(self.keys[state], ())),
-            )
-            self.count(len(found) // 2)
-        return found
+        self.initial: Final = [edges.numbers[key] for key in dict.fromkeys(initial)]
+        self.keys: Final = [*edges.numbers]
+        self.following: Final = edges.following
 
     def _lasso(self, automaton: Automaton) -> StateLasso | None:
         """Cases often differ only in their pairs, and then share a product."""
@@ -168,7 +149,7 @@ class _Product:
                 if holds and not holds(key, key):
                     continue
                 known = nodes[place]
-                allowed: Sequence[int] = search.following(state)
+                allowed: Sequence[int] = search.following.get(state) or (state,)
                 if select:
                     allowed = self._select(select, keys, state, allowed)
                 work += 1 + len(allowed) // 8

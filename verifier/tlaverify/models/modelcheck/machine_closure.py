@@ -5,7 +5,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -17,8 +17,11 @@ from tlaverify.models.systems.system import Action
 from tlaverify.models.systems.unfold import unfold_head
 
 
-def looks_machine_closed(instance: Instance) -> bool:
-    """Whether all temporal conjuncts are WF and SF of actions that Next lists with the same arguments."""
+def looks_machine_closed(instance: Instance, formulas: Sequence[Term] | None = None) -> bool:
+    """Whether all formulas are WF and SF of actions that Next lists with the same arguments.
+
+    formulas  by default, the temporal conjuncts of the specification.
+    """
     system, definitions = instance.system, instance.own_definitions
     listed = {_closed_form(action, ()) for action in disjuncts(system.next, definitions, system.place)}
 
@@ -32,7 +35,7 @@ def looks_machine_closed(instance: Instance) -> bool:
         steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
         return is_listed(action, around) or (len(steps) == 1 and is_listed(steps[0], around))
 
-    return _all_fair_actions(instance, is_closed)
+    return _all_fair_actions(instance, system.fairness if formulas is None else formulas, is_closed)
 
 
 def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
@@ -46,12 +49,14 @@ def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
         return {action_name(action.formula) for action in disjuncts(relation, definitions, system.place)}
 
     listed = names(system.next)
-    is_named = _all_fair_actions(instance, lambda action, _: names(action) <= listed)
+    is_named = _all_fair_actions(instance, system.fairness, lambda action, _: names(action) <= listed)
     return is_named or looks_machine_closed(instance)
 
 
-def _all_fair_actions(instance: Instance, test: Callable[[Term, tuple[Bound, ...]], bool]) -> bool:
-    """Whether all temporal conjuncts are WF or SF, and each action passes with the bounds around it."""
+def _all_fair_actions(
+    instance: Instance, formulas: Sequence[Term], test: Callable[[Term, tuple[Bound, ...]], bool]
+) -> bool:
+    """Whether all formulas are WF or SF, and each action passes with the bounds around it."""
 
     def passes(formula: Term, around: tuple[Bound, ...]) -> bool:
         inner = unfold_head(formula, instance.own_definitions)
@@ -62,7 +67,7 @@ def _all_fair_actions(instance: Instance, test: Callable[[Term, tuple[Bound, ...
             return all(passes(part, around) for part in inner.args)
         return is_builtin_of(inner, ("WF_", "SF_")) and test(inner.args[1], around)
 
-    return all(passes(formula, ()) for formula in instance.system.fairness)
+    return all(passes(formula, ()) for formula in formulas)
 
 
 def action_name(action: Term) -> Symbol | Term:

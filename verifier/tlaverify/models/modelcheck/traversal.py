@@ -235,7 +235,8 @@ class Traversal:
                 if not len(allowed) % STATES_PER_BATCH:
                     yield True
         if self._checks.liveness:
-            graph.edges[key] = tuple([after for after in allowed if allowed[after] and after != key])
+            others = [after for after in allowed if allowed[after] and after != key]
+            graph.edges.add([(key, *others)])
         graph.queue.popleft()
         self._one_by_one -= 1
 

@@ -10,8 +10,8 @@ The next wave is submitted before one is merged, so that the workers need not wa
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Callable, Reversible, Sequence
-from itertools import chain, islice
+from collections.abc import Callable, Iterable, Reversible, Sequence
+from itertools import chain, filterfalse, islice
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
@@ -26,7 +26,7 @@ from tlaverify.models.states.problems import NotExplored
 _Origins: TypeAlias = dict[int, int]
 """For each state, the first step to it: its source's index times the number of actions, plus its action."""
 _Expansion: TypeAlias = tuple[list[int], list[int], list[int], list[tuple[int, ...]], list[int]]
-"""The new successors, their origins, the counts, the edges, and the ends of rejected steps."""
+"""The new successors, their origins, the counts, the rows of edges, and the ends of rejected steps."""
 _Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
 
 MAX_WAVE: Final = 4_096
@@ -142,10 +142,10 @@ class Waves:
         graph.queue.extend(keys)
         seen.update(zip(fingerprints, parents, strict=True))
         if self._expected.keep_edges:
-            edges = [own for *_, all_edges, _ in expansions for own in all_edges]
+            rows: list[Iterable[int]] = [row for *_, edges, _ in expansions for row in edges]
             if rejected:
-                edges = [tuple([after for after in own if after not in rejected]) for own in edges]
-            graph.edges.update(zip(sources, edges, strict=True))
+                rows = [filterfalse(rejected.__contains__, row) for row in rows]
+            graph.edges.add(rows)
         graph.newest = graph.queue[-1]
         graph.found.update([origin % actions for origin in steps])
         totals = map(sum, zip(*(taken for _, _, taken, *_ in expansions), strict=True))
@@ -193,7 +193,7 @@ class Waves:
                 for action, change in steps:
                     note(key ^ change, origin + action)
             if expected.keep_edges:
-                edges.append(tuple({key ^ change: None for _, change in steps if change}))
+                edges.append((key, *{key ^ change: None for _, change in steps if change}))
             origin += actions
         per_step = len(expected.step_tests) + (2 if expected.keep_edges else 1)
         charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
