@@ -32,6 +32,8 @@ from tlaverify.models.states.problems import NotExplored
 _Edges: TypeAlias = Mapping[int, Sequence[int]]
 
 _EDGES_PER_CHARGE: Final = 20_000
+_SHARES_PER_JOB: Final = 8
+"""Components differ in their cost, so each process takes several small shares of them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,12 +63,12 @@ class LassoSearch:
         self.keys: Final = [*edges.numbers]
         self.following: Final = edges.following
 
-    def _lasso(self, automaton: Automaton) -> StateLasso | None:
+    def _product_with(self, automaton: Automaton) -> _Product:
         """Cases often differ only in their pairs, and then share a product."""
         if self._product is None or self._product.transitions != automaton.transitions:
             self._product = None  # free its memory first
             self._product = _Product(automaton, self)
-        return self._product.lasso(automaton.pairs)
+        return self._product
 
     def _cases(self, formula: Ltl) -> Iterator[Automaton]:
         return automata(simplify_formula(self.tests.instance, formula))
@@ -74,7 +76,9 @@ class LassoSearch:
     def find(self, formula: Ltl) -> StateLasso | None:
         """A behaviour that satisfies the formula; None if the graph has none.  Raises NotExplored."""
         for automaton in self._cases(formula):
-            if automaton not in self._empty and (lasso := self._lasso(automaton)) is not None:
+            if automaton in self._empty:
+                continue
+            if (lasso := self._product_with(automaton).lasso(automaton.pairs)) is not None:
                 return lasso
             self._empty.add(automaton)
         return None
@@ -88,15 +92,32 @@ class LassoSearch:
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
                 # No process should begin a large case when the others are nearly done.
                 cases.sort(key=lambda case: -sum(map(len, case.transitions)))
-
-                def is_empty(number: int) -> bool:
-                    return self._lasso(cases[number]) is None
-
-                if len(cases) > 1:
-                    workers.start(min(jobs, len(cases)), (is_empty,))
-                    self._empty.update(compress(cases, workers.map(is_empty, [*range(len(cases))])))
+                if len(cases) == 1:
+                    self._share_components(cases[0], workers, jobs)
+                else:
+                    self._share_cases(cases, workers, jobs)
         finally:
             workers.stop()
+
+    def _share_cases(self, cases: list[Automaton], workers: WaveWorkers, jobs: int) -> None:
+        def is_empty(number: int) -> bool:
+            return self._product_with(cases[number]).lasso(cases[number].pairs) is None
+
+        workers.start(min(jobs, len(cases)), (is_empty,))
+        self._empty.update(compress(cases, workers.map(is_empty, [*range(len(cases))])))
+
+    def _share_components(self, case: Automaton, workers: WaveWorkers, jobs: int) -> None:
+        product = self._product_with(case)  # the workers inherit it
+        size = len(product.components) // (_SHARES_PER_JOB * jobs) + 1
+        starts = [*range(0, len(product.components), size)]
+
+        def is_empty(start: int) -> bool:
+            return product.lasso(case.pairs, slice(start, start + size)) is None
+
+        if len(starts) > 1:
+            workers.start(min(jobs, len(starts)), (is_empty,))
+            if all(workers.map(is_empty, starts)):
+                self._empty.add(case)
 
 
 class _Effort:
@@ -129,7 +150,7 @@ class _Product:
         """All transitions to a node of the automaton postpone the same bits."""
         self._edges: dict[int, Sequence[int]] = {}
         self._keys = [*map(search.keys.__getitem__, self._grow(automaton, search))]
-        self._components = sorted(_components(self._edges, self._count), key=min)
+        self.components: Final = sorted(_components(self._edges, self._count), key=min)
 
     def _grow(self, automaton: Automaton, search: LassoSearch) -> list[int]:
         """Add all reachable nodes and their edges.  Returns the state of each node."""
@@ -181,7 +202,8 @@ class _Product:
         )
         return {(s, t) for places in accepting for s in places for t in edges[s] if t in places}
 
-    def lasso(self, conditions: Sequence[StreettPair]) -> StateLasso | None:
+    def lasso(self, conditions: Sequence[StreettPair], share: slice = slice(None)) -> StateLasso | None:
+        """A lasso whose cycle satisfies the conditions and lies in that share of the components."""
         pairs, select = [pair for pair in conditions if pair.recurring], self._tests.selection
         # These remove their edges together, so that the components are computed only once more.
         if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
@@ -194,7 +216,7 @@ class _Product:
             )
             for p in pairs
         ]
-        found = self._accepted(self._edges, self._components, ())
+        found = self._accepted(self._edges, self.components[share], ())
         if found is None:
             return None
         edges, required = found
