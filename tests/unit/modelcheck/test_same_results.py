@@ -205,6 +205,17 @@ Live == <>(y = 0 \/ 1 \div (35 - x) < 2)"""
     assert same_results(model, 100).finding(EVALUATION).status is Status.VIOLATED
 
 
+@pytest.mark.parametrize("stuck", [1, 2, 3, 17, 39, 40, 41])
+def test_jobs_that_share_one_liveness_case_skip_no_component(tmp_path: Path, stuck: int) -> None:
+    body = rf"""VARIABLE x
+Next == (x = 0 /\ x' \in 1..40) \/ (x \in 1..40 /\ x # {stuck} /\ x' = 99)
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Live == <>(x = 99)"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    finding = same_results(model, 100).finding(model.checks(model.system())[0])
+    assert finding.status is (Status.VIOLATED if stuck <= 40 else Status.TRUE_IN_ALL)
+
+
 @forks
 def test_both_ends_of_a_channel_send_more_than_the_socket_holds() -> None:
     ends, message = [*map(MessageChannel, socket.socketpair())], bytes(10_000_000)
@@ -254,6 +265,16 @@ def test_a_worker_that_dies_loses_no_states(counters: TlcModel) -> None:
     checker = explored(counters, replace(PARALLEL, jobs=3), 5_000, kill)
     assert killed and children() <= others
     assert (checker.coverage.states, checker.coverage.complete) == (1_000, True)
+    assert results(counters, checker) == results(counters, explored(counters, PLAIN, 5_000))
+
+
+@forks
+def test_workers_need_no_file_in_memory(counters: TlcModel, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Python 3.14.8 of conda-forge is built without this function."""
+    monkeypatch.delattr(os, "memfd_create", raising=False)
+    others, seen = children(), []
+    checker = explored(counters, PARALLEL, 5_000, lambda _: seen.append(children() - others))
+    assert any(seen)
     assert results(counters, checker) == results(counters, explored(counters, PLAIN, 5_000))
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 import marshal
 import mmap
 import os
+import tempfile
 from itertools import chain
 from typing import Any, Final
 
@@ -34,7 +35,7 @@ class ValueLog:
     def __init__(self, layout: StateLayout) -> None:
         self._layout = layout
         self._length = memoryview(mmap.mmap(-1, _SIZE_BYTES)).cast("Q")
-        self._file, self._read = os.memfd_create("values"), 0
+        self._file, self._read = _open_unnamed_file(), 0
         self._parts: list[Any] = []
         self._positions: dict[Any, int] = {}
         layout.on_new = self._add
@@ -103,3 +104,10 @@ class ValueLog:
     def _remember(self, value: Any) -> int:
         self._parts.append(value)
         return self._positions.setdefault(value, len(self._parts) - 1)
+
+
+def _open_unnamed_file() -> int:
+    if hasattr(os, "memfd_create"):  # the Python of conda-forge lacks it
+        return os.memfd_create("values")
+    with tempfile.TemporaryFile() as file:
+        return os.dup(file.fileno())
