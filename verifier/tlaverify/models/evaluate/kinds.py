@@ -27,8 +27,8 @@ ANY: Final = "any"
 """The kind that is compatible with all kinds: that of model values and of the empty set's elements."""
 
 _ATOMS: Final[dict[type, Kind]] = {int: "integer", str: "string", Boolean: "Boolean", Model: ANY}
-_MAX_CACHED: Final = 200_000
-"""Size of the cache of kinds. The cache is cleared when it is full."""
+_MAX_CACHED: Final = 20_000
+"""The cache of kinds is cleared at this size, because it keeps temporary values alive."""
 _KIND_CACHE: Final[dict[Value, Kind | None]] = {}
 _INTERNED: Final[dict[Kind, Kind]] = {}
 _COMMON_CACHE: Final[dict[tuple[int, int], Kind | None]] = {}

@@ -262,7 +262,7 @@ def domain(f: FiniteFunction) -> frozenset[Value]:
     return frozenset(range(1, len(f) + 1)) if isinstance(f, tuple) else frozenset(f)
 
 
-_MAX_CACHED: Final = 200_000
+_MAX_CACHED: Final = 20_000
 """Size of the cache of sort keys. The cache is cleared when it is full."""
 
 Key = tuple[object, ...]
