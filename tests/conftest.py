@@ -24,8 +24,7 @@ from tlaverify.solvers.pool import _interrupts_blocked
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
-_LIVE_BLOCKS = [0]
-"""The number of allocated blocks after the last garbage collection."""
+_FREEZE, _UNFREEZE = gc.freeze, gc.unfreeze
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.
@@ -56,7 +55,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 def pytest_sessionfinish() -> None:
     """pytest ends with five collections, each of which would take seconds."""
-    gc.freeze()
+    _FREEZE()
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -79,13 +78,31 @@ def own_cache_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]
         yield
 
 
-@pytest.fixture(scope="module", autouse=True)
+@pytest.fixture(scope="session", autouse=True)
+def own_freezing() -> Iterator[None]:
+    """A command hides its garbage from the collector, as if its process were about to end."""
+    _FREEZE()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(gc, "freeze", lambda: None)
+        patch.setattr(gc, "unfreeze", lambda: None)
+        yield
+
+
+@pytest.fixture(autouse=True)
 def collected_garbage() -> None:
-    """The program hardly collects cycles, so a process that runs it often would grow, and fork slowly."""
-    if sys.getallocatedblocks() > 2 * _LIVE_BLOCKS[0] + 5_000_000:
-        gc.unfreeze()
-        gc.collect()
-        _LIVE_BLOCKS[0] = sys.getallocatedblocks()
+    """Free the cycles of the previous test, and never look at its other objects again."""
+    gc.collect()
+    _FREEZE()
+
+
+@pytest.fixture
+def real_freezing(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """Undo ``own_freezing`` for a test of what the program freezes."""
+    monkeypatch.setattr(gc, "freeze", _FREEZE)
+    monkeypatch.setattr(gc, "unfreeze", _UNFREEZE)
+    _UNFREEZE()
+    yield
+    _FREEZE()
 
 
 @pytest.fixture(autouse=True)

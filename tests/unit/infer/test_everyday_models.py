@@ -83,6 +83,7 @@ def test_a_proof_and_its_false_twin(
     assert "violated" in {c["status"] for c in twin["checks"]}
 
 
+@pytest.mark.drill
 def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.CaptureFixture[str]) -> None:
     names = ("TypeOK", "AtMostOnce", "NoPhantomCharge", "NothingLost")
     found = infer(
@@ -102,6 +103,7 @@ def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: s
     assert set(statuses(infer(capsys, module)).values()) == {"proved"}
 
 
+@pytest.mark.drill
 def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
     """The run is cancelled as soon as the search for the first invariant becomes long."""
     token = api.Cancellation()
@@ -147,7 +149,9 @@ def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixtur
     ("model", "invariants"),
     [
         ("pool/ConnPool", "TypeOK WithinLimit NoSharing NoLeak"),
-        ("lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique"),
+        pytest.param(
+            "lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique", marks=pytest.mark.drill
+        ),
     ],
 )
 def test_invariants_that_are_proved_alone_are_proved_together(

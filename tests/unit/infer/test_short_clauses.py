@@ -57,6 +57,7 @@ def infer(text: str, tmp_path: Path) -> int:
     )
 
 
+@pytest.mark.drill
 def test_majorities_of_any_set_overlap(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -68,7 +68,7 @@ async def call(client: Client, tool: str, path: str, **arguments: Any) -> dict[s
     return document
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 async def test_an_assistant_finishes_a_proof(installed, project) -> None:
     async with serving(installed, project) as client:
         tools = (await client.list_tools()).tools

@@ -109,6 +109,7 @@ def test_the_same_verdicts_whatever_the_workers(obligation: Make, options: Setti
     assert [essence(r) for r in one.results] == [essence(r) for r in three.results]
 
 
+@pytest.mark.usefixtures("real_freezing")
 def test_the_obligations_are_not_looked_through_for_garbage(obligation: Make, options: Settings) -> None:
     """They stay alive all through the run; to look through them would cost the more the more there are."""
     obligations = [obligation("smt: (assert false)", f"o{n}") for n in range(3)]

@@ -308,6 +308,7 @@ def test_reading_leaves_no_garbage_in_cycles(tmp_path: Path) -> None:
         assert min(leaves(40) for _ in range(4)) == min(leaves(10) for _ in range(4))
 
 
+@pytest.mark.usefixtures("real_freezing")
 def test_what_was_read_is_not_looked_through_for_garbage_at_once() -> None:
     with uncollected():
         kept = [[n] for n in range(100_000)]

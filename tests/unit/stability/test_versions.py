@@ -36,6 +36,7 @@ def offline(monkeypatch: pytest.MonkeyPatch, wheels: Path) -> None:
 
 
 @pytest.mark.usefixtures("offline")
+@pytest.mark.drill
 def test_a_version_is_installed_once_and_stays_apart(tmp_path: Path) -> None:
     said: list[str] = []
     wanted = ".".join(metadata.version("z3-solver").split(".")[:2])
