@@ -274,7 +274,7 @@ def test_missing_types_are_named_and_the_next_step_adds_them(capsys: Capture) ->
     assert asked(capsys, *shlex.split(found["next"][0]["command"])[2:])["exit"] == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_fold_of_unchanged_values_is_unchanged(capsys: Capture) -> None:
     edit("Counters.tla", "Top ==", "RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)\nTop ==")
     found = asked(capsys, "Counters.tla", "--invariant", "TypeOK", "--lemma", "Sum(z) = 0", "--budget", "0.1")

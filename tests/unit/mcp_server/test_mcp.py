@@ -68,7 +68,7 @@ async def call(client: Client, tool: str, path: str, **arguments: Any) -> dict[s
     return document
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 async def test_an_assistant_finishes_a_proof(installed, project) -> None:
     async with serving(installed, project) as client:
         tools = (await client.list_tools()).tools

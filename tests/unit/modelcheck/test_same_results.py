@@ -216,6 +216,26 @@ Live == <>(x = 99)"""
     assert finding.status is (Status.VIOLATED if stuck <= 40 else Status.TRUE_IN_ALL)
 
 
+def test_a_slow_component_does_not_hide_an_earlier_lasso(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Next == x = 0 /\ x' \in 1..20
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Live == <>[](x # 1 /\ (x < 2 \/ \A i \in 1..3000 : \A j \in 1..3000 : i + j + x > 0))"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    assert same_results(model, 200).finding(model.checks(model.system())[0]).status is Status.VIOLATED
+
+
+def test_a_lasso_takes_its_fair_steps_in_the_same_order_with_any_number_of_jobs(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+A == x = 50 /\ x' = 51
+B == (x = 50 /\ x' = 52) \/ (x = 0 /\ x' = 50)
+Next == A \/ B \/ (x \in {51, 52} /\ x' = 50)
+Spec == x = 0 /\ [][Next]_x /\ SF_x(A) /\ SF_x(B) /\ WF_x(Next)
+Live == <>(x = 99)"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live")
+    assert same_results(model, 200).finding(model.checks(model.system())[0]).status is Status.VIOLATED
+
+
 @forks
 def test_both_ends_of_a_channel_send_more_than_the_socket_holds() -> None:
     ends, message = [*map(MessageChannel, socket.socketpair())], bytes(10_000_000)

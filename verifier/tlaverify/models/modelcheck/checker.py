@@ -244,10 +244,10 @@ class ModelChecker:
                 self._traversal.advance(limit, parallel)
                 self._take_stock()
                 if len(known) >= _LIVENESS_GROWTH * self._liveness_checked:
-                    self._check_liveness(parallel)
+                    self._check_liveness(limit, parallel)
         if not interim or not self.needs_states:
             with self._limited(limit):
-                self._check_liveness(parallel)
+                self._check_liveness(limit, parallel)
 
     def _take_stock(self) -> None:
         """Charge for the new values, report the progress, and measure the memory."""
@@ -260,7 +260,7 @@ class ModelChecker:
         self._memory.planned = graph.next_growth() if graph.queue else 0
         self._workers.pulse()
 
-    def _check_liveness(self, parallel: bool) -> None:
+    def _check_liveness(self, limit: int, parallel: bool) -> None:
         coverage, graph = self.coverage, self._graph
         self._liveness_checked = max(self._liveness_checked, coverage.states)
         due = {
@@ -272,7 +272,10 @@ class ModelChecker:
             return
         self._traversal.end_waves()
         search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
-        search.rule_out(due.values(), self._workers, self._traversal.jobs(parallel))
+        try:
+            search.rule_out(due.values(), self._workers, self._traversal.jobs(parallel))
+        except OutOfSteps:  # a lasso may come before the part that takes so long
+            self._traversal.allow(ITERATIONS_PER_STATE * limit)
         for check, formula in due.items():
             try:
                 lasso = search.find(formula)

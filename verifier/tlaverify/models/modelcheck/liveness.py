@@ -88,7 +88,7 @@ class LassoSearch:
         if jobs == 1:
             return
         try:
-            with suppress(NotExplored, NotShared):  # ``find`` meets the error again, if it matters
+            with suppress(NotExplored, NotShared, RecursionError):  # ``find`` meets it again, if it matters
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
                 # No process should begin a large case when the others are nearly done.
                 cases.sort(key=lambda case: -sum(map(len, case.transitions)))
@@ -111,13 +111,19 @@ class LassoSearch:
         size = len(product.components) // (_SHARES_PER_JOB * jobs) + 1
         starts = [*range(0, len(product.components), size)]
 
-        def is_empty(start: int) -> bool:
-            return product.lasso(case.pairs, slice(start, start + size)) is None
+        def require_empty(start: int) -> None:
+            if product.lasso(case.pairs, slice(start, start + size)) is not None:
+                raise _HasLasso
 
         if len(starts) > 1:
-            workers.start(min(jobs, len(starts)), (is_empty,))
-            if all(workers.map(is_empty, starts)):
+            workers.start(min(jobs, len(starts)), (require_empty,))
+            with suppress(_HasLasso):
+                workers.map(require_empty, starts)
                 self._empty.add(case)
+
+
+class _HasLasso(Exception):
+    """The other shares of a case need no search."""
 
 
 class _Effort:
@@ -208,17 +214,15 @@ class _Product:
         # These remove their edges together, so that the components are computed only once more.
         if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
             pairs.insert(0, StreettPair(both(stable), None))
-        self._pairs = [
-            (
-                select(p.stable) if p.stable else None,
-                select(p.recurring) if p.recurring else None,
-                self._tests.unfair_stops[p],
-            )
-            for p in pairs
-        ]
-        found = self._accepted(self._edges, self.components[share], ())
-        if found is None:
+        filters = [(p.stable and select(p.stable), p.recurring and select(p.recurring)) for p in pairs]
+        self._pairs = [(*own, self._tests.unfair_stops[p]) for own, p in zip(filters, pairs, strict=True)]
+        accepted = next((c for c in self.components[share] if self._accepted(self._edges, (c,), ())), None)
+        if accepted is None:
             return None
+        # The search has reordered the pairs by what this process knew.  The trace must not depend on that.
+        self._pairs = [(*own, set()) for own in filters]
+        found = self._accepted(self._edges, (accepted,), ())
+        assert found is not None
         edges, required = found
         start = min(edges)
         prefix = [start]
