@@ -70,8 +70,14 @@ def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, 
         ("Seats", "Jump"),
         ("Seats", "Inside"),
         ("Lamp", "Half"),
+        ("Respelled", "Drifts"),
     ],
 )
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert not proved, proof
+
+
+def test_a_step_lemma_may_spell_the_subscript_differently(tmp_path: Path, answers: SqliteCache) -> None:
+    proof, proved = found(alone("Respelled", "Kept", tmp_path), "Kept", answers)
+    assert proved and "[Next]_<<x, y>> => [Next]_vars" in proof, proof

@@ -361,7 +361,10 @@ class _ProofSearch:
         inside = [o for o in made if o.omitted and o.step.startswith(f"{at}!")]
         goal = next(o for o in inside if o.step == f"{at}!<{level}>QED")
         leading = all(not s.label for s in steps.steps)  # these steps only change the goal or add facts
-        essential = [o for o in inside if o.kind in ("suffices", "pick") or (o is goal and not leading)]
+        if leading:
+            essential = [o for o in inside if o is not goal]
+        else:
+            essential = [o for o in inside if o is goal or o.kind in ("suffices", "pick")]
         if not all(self.solve(o, self.depth + 1) for o in essential):
             return None  # the steps do not imply the goal
         if leading:

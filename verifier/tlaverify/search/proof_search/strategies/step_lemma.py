@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
-from tlaverify.kernel.term import Level, Term, conjunction, is_builtin
+from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import components
 from tlaverify.search.proof_search.lemma import lemma_of
 from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
@@ -27,22 +28,33 @@ def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     if claim.other or not claim.always or any(level_of(p, definitions) > Level.STATE for p in claim.always):
         return
     known, goal = known_invariants(claim, problem.facts, definitions), conjunction(claim.always)
-    for invariant in _preserved(problem, claim, known):
+    for invariant, bridges in _preserved(problem, claim, known):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
         first = problem.implied(claim.initially(definitions), known, invariant)
-        yield with_qed(*numbered([first, problem.implied((invariant,), known, goal)]))
+        respelled = [problem.step("", bridge) for bridge in bridges]
+        yield with_qed(*numbered([first, *respelled, problem.implied((invariant,), known, goal)]))
 
 
-def _preserved(problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]) -> Iterator[Term]:
-    """Find the predicates that a theorem proves to be preserved, given the invariants ``known``."""
+def _preserved(
+    problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]
+) -> Iterator[tuple[Term, list[Term]]]:
+    """Find the predicates that a theorem proves to be preserved, given the invariants ``known``.
+
+    Each comes with ``[Next]_<<x, y>> => [Next]_vars`` if the theorem spells the subscript differently.
+    """
     for fact in reversed(problem.facts):
         lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.ACTION else None
-        if lemma is not None and not lemma.variables and not {*lemma.premises}.isdisjoint(claim.steps):
-            after = [c.args[0] for c in lemma.conclusions if is_builtin(c, "'")]
-            if (
-                after
-                and {*lemma.premises} <= {*after, *claim.steps, *with_primed(known)}
-                and {*after} - {*known}
-            ):
-                yield conjunction(after)
+        if lemma is None or lemma.variables:
+            continue
+        steps = {p: step for p in lemma.premises for step in claim.steps if _is_same_step(problem, p, step)}
+        after = [c.args[0] for c in lemma.conclusions if is_builtin(c, "'")]
+        if steps and {*after} - {*known} and {*lemma.premises} <= {*after, *steps, *with_primed(known)}:
+            yield conjunction(after), [builtin("=>", step, p) for p, step in steps.items() if p != step]
+
+
+def _is_same_step(problem: Subgoal, first: Term, second: Term) -> bool:
+    if not (is_builtin(first, "[]_") and is_builtin(second, "[]_")):
+        return first == second
+    own, other = (set(components(t.args[1], problem.obligation.definitions)) for t in (first, second))
+    return first.args[0] == second.args[0] and own == other
