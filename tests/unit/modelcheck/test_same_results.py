@@ -225,6 +225,17 @@ Live == <>[](x # 1 /\ (x < 2 \/ \A i \in 1..3000 : \A j \in 1..3000 : i + j + x 
     assert same_results(model, 200).finding(model.checks(model.system())[0]).status is Status.VIOLATED
 
 
+@pytest.mark.slow
+def test_a_lasso_that_takes_most_of_the_allowance_is_reported(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Slow(v) == \A i \in 1..3000 : \A j \in 1..1000 : i + j + v > 0
+Next == (x = 0 /\ x' \in 1..20) \/ (x = 1 /\ x' \in {29, 30}) \/ (x \in {29, 30} /\ x' = 1)
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Live == <>[][IF x = 1 /\ x' = 29 THEN Slow(x + x') ELSE x # 30]_x"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    assert same_results(model, 200).finding(model.checks(model.system())[0]).status is Status.VIOLATED
+
+
 def test_a_lasso_takes_its_fair_steps_in_the_same_order_with_any_number_of_jobs(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 A == x = 50 /\ x' = 51

@@ -272,10 +272,10 @@ class ModelChecker:
             return
         self._traversal.end_waves()
         search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
-        try:
-            search.rule_out(due.values(), self._workers, self._traversal.jobs(parallel))
-        except OutOfSteps:  # a lasso may come before the part that takes so long
-            self._traversal.allow(ITERATIONS_PER_STATE * limit)
+        if (jobs := self._traversal.jobs(parallel)) > 1:
+            with suppress(OutOfSteps):  # a lasso may come before the part that takes so long
+                search.rule_out(due.values(), self._workers, jobs)
+            self._traversal.allow(ITERATIONS_PER_STATE * limit)  # ``find`` repeats some of that work
         for check, formula in due.items():
             try:
                 lasso = search.find(formula)

@@ -32,6 +32,8 @@ from tlaverify.models.states.problems import NotExplored
 _Edges: TypeAlias = Mapping[int, Sequence[int]]
 
 _EDGES_PER_CHARGE: Final = 20_000
+_TRACE_ITERATIONS: Final = 2_000_000_000
+"""An accepted component is searched again for its trace.  That may take as long as a million states."""
 _SHARES_PER_JOB: Final = 8
 """Components differ in their cost, so each process takes several small shares of them."""
 
@@ -85,8 +87,6 @@ class LassoSearch:
 
     def rule_out(self, formulas: Iterable[Ltl], workers: WaveWorkers, jobs: int) -> None:
         """Search the cases of the formulas side by side, so that ``find`` can skip those without a lasso."""
-        if jobs == 1:
-            return
         try:
             with suppress(NotExplored, NotShared, RecursionError):  # ``find`` meets it again, if it matters
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
@@ -214,14 +214,18 @@ class _Product:
         # These remove their edges together, so that the components are computed only once more.
         if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
             pairs.insert(0, StreettPair(both(stable), None))
-        filters = [(p.stable and select(p.stable), p.recurring and select(p.recurring)) for p in pairs]
+        filters = [
+            (select(p.stable) if p.stable else None, select(p.recurring) if p.recurring else None)
+            for p in pairs
+        ]
         self._pairs = [(*own, self._tests.unfair_stops[p]) for own, p in zip(filters, pairs, strict=True)]
         accepted = next((c for c in self.components[share] if self._accepted(self._edges, (c,), ())), None)
         if accepted is None:
             return None
         # The search has reordered the pairs by what this process knew.  The trace must not depend on that.
         self._pairs = [(*own, set()) for own in filters]
-        found = self._accepted(self._edges, (accepted,), ())
+        with self._tests.instance.allowing(_TRACE_ITERATIONS):
+            found = self._accepted(self._edges, (accepted,), ())
         assert found is not None
         edges, required = found
         start = min(edges)
