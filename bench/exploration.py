@@ -71,10 +71,12 @@ def write(model: Model, folder: Path, bug: str = "TRUE") -> None:
         "Few == 0..9",
     )
     (folder / "MC.tla").write_text("\n".join(("---- MODULE MC ----", *lines, "====\n")))
-    (folder / "MC.cfg").write_text(
+    settings = (
         f"SPECIFICATION Spec\nCONSTANTS {model.constants}\nINVARIANTS TypeOK {model.invariant} Planted\n"
-        "CONSTRAINT Bound\nCHECK_DEADLOCK FALSE\n"
+        "CONSTRAINT Bound\n"
     )
+    (folder / "MC.cfg").write_text(settings + "CHECK_DEADLOCK FALSE\n")
+    (folder / "ForTlc.cfg").write_text(settings)  # TLC 2.15 does not know that keyword, and gets a flag
 
 
 def cpu_until(command: Sequence[str], folder: Path, words: str) -> float:
@@ -111,7 +113,8 @@ def planted_bugs(count: int, classpath: str, folder: Path, chance: random.Random
         values = zip(finite.instance.system.variables, states[-1], strict=True)
         write(model, folder, "~(" + " /\\ ".join(f"{v.name} = {to_text(x)}" for v, x in values) + ")")
         java = ["java", f"-Djava.io.tmpdir={folder}", "-XX:+UseParallelGC", "-cp", classpath, "tlc2.TLC"]
-        tlc = cpu_until([*java, "-metadir", f"states{number}", "MC"], folder, "Invariant Planted is violated")
+        flags = ["-deadlock", "-config", "ForTlc.cfg", "-metadir", f"states{number}"]
+        tlc = cpu_until([*java, *flags, "MC"], folder, "Invariant Planted is violated")
         own = cpu_until([sys.executable, "-m", "tlaverify", "infer", "MC.tla"], folder, "Planted is false")
         assert tlc < float("inf"), f"TLC does not find the bug in {model.module}"
         ratios[early].append(own / tlc)
