@@ -112,7 +112,9 @@ def planted_bugs(count: int, classpath: str, folder: Path, chance: random.Random
         ).states
         values = zip(finite.instance.system.variables, states[-1], strict=True)
         write(model, folder, "~(" + " /\\ ".join(f"{v.name} = {to_text(x)}" for v, x in values) + ")")
-        java = ["java", f"-Djava.io.tmpdir={folder}", "-XX:+UseParallelGC", "-cp", classpath, "tlc2.TLC"]
+        # TLC unpacks stubs of the standard modules there, and cannot remove them when it is killed.
+        scratch = tempfile.mkdtemp(dir=folder)
+        java = ["java", f"-Djava.io.tmpdir={scratch}", "-XX:+UseParallelGC", "-cp", classpath, "tlc2.TLC"]
         flags = ["-deadlock", "-config", "ForTlc.cfg", "-metadir", f"states{number}"]
         tlc = cpu_until([*java, *flags, "MC"], folder, "Invariant Planted is violated")
         own = cpu_until([sys.executable, "-m", "tlaverify", "infer", "MC.tla"], folder, "Planted is false")
