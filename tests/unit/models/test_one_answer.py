@@ -221,3 +221,14 @@ Few == n < 3"""
     folder.module("M", body, "SPECIFICATION Spec PROPERTY Ends CONSTRAINT Few")
     assert (folder.gate() == 0) != warned
     assert ("Next does not allow it" in folder.output) == warned
+
+
+def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:
+    """TLC 2.15 uses its own arithmetic whatever this file says (findings/tlc-own-naturals.sh)."""
+    Path("Naturals.tla").write_text("---- MODULE Naturals ----\nm + n == m\n====", encoding="utf-8")
+    body = "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\nOk == x # 2"
+    Path("M.tla").write_text(f"---- MODULE M ----\n{body}\n====", encoding="utf-8")
+    Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Ok", encoding="utf-8")
+    for command in ("check M.tla", "infer M.tla"):
+        assert folder.verify(command) == 11
+        assert "TLC ignores the definitions in Naturals.tla" in folder.output
