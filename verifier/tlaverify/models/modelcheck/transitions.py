@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from math import ceil
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.rewrite import children, expand_call, subterms
@@ -36,6 +37,8 @@ _MAX_MISS_RATE: Final = 0.5
 _USELESS_MISS_RATE: Final = 0.99
 _STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
+_GUARD_SHARE: Final = 0.25
+"""Most ground actions of a joined case stop at their guard, which takes about this share of a whole call."""
 
 
 @dataclass(slots=True, eq=False)
@@ -206,12 +209,13 @@ class CachedTransitions:
             state, rows = TrackedState(space.tracker, key), []
             try:
                 for code in case.codes:
-                    space.instance.count_calls(code.function)
                     rows += code.function(state, *code.arguments)
                 changes, reads = state.changes(rows, action.active), state.reads
             except (*FAILURES, NotExplored):
                 self._replace_cases(action, [()])
                 raise _TrackingFailed from None
+            calls = max(min(len(rows), len(case.codes)), ceil(len(case.codes) * _GUARD_SHARE))
+            space.instance.count_calls(case.codes[0].function, calls)
         steps = tuple([(action.number, change) for change in changes]) if changes else ()
         # The other actions miss so often that their results are not worth sending.
         if space.news is not None and (case.codes or action.trackable):
