@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import marshal
+import pickle
 import select
 import socket
 from collections.abc import Iterable
@@ -12,8 +12,6 @@ from typing import Any, Final
 _SIZE_BYTES: Final = 8
 _BUFFER_BYTES: Final = 1 << 22
 _READ_BYTES: Final = 1 << 16
-_FORMAT: Final = 2
-"""Later versions of ``marshal`` look for shared objects, which is slow for long lists of keys."""
 
 
 class MessageChannel:
@@ -29,7 +27,7 @@ class MessageChannel:
 
     def send(self, message: Any) -> None:
         """What does not fit into the socket now is sent during later calls of ``send`` or ``receive``."""
-        data = marshal.dumps(message, _FORMAT)
+        data = pickle.dumps(message)  # ``marshal`` takes twice as long to read large keys
         self._outgoing += len(data).to_bytes(_SIZE_BYTES) + data
         self._flush()
 
@@ -42,7 +40,7 @@ class MessageChannel:
                 incoming += data
             raise ConnectionResetError
         while len(incoming) >= (end := _SIZE_BYTES + int.from_bytes(incoming[:_SIZE_BYTES])):
-            messages.append(marshal.loads(incoming[_SIZE_BYTES:end]))
+            messages.append(pickle.loads(incoming[_SIZE_BYTES:end]))
             del incoming[:end]
         return messages
 

@@ -21,7 +21,7 @@ from tlaverify.models.modelcheck.results import DEADLOCK
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.waves import MAX_WAVE, Expectations, Waves
+from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Expectations, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 
@@ -33,7 +33,7 @@ _ELEMENTS_PER_BATCH: Final = 100_000
 """A batch ends early if its new values have this many elements, so that the memory is measured in time."""
 _MIN_WAVE: Final = 64
 _WAVE_SHARE: Final = 4
-"""Two waves have at most this fraction of the known states, which bounds the work that a violation wastes."""
+"""The submitted waves have at most this fraction of the known states, because a violation wastes them."""
 
 
 class Traversal:
@@ -115,7 +115,7 @@ class Traversal:
         known, queue, waves_from = self._graph.parents, self._graph.queue, self._resources.waves_from
         count, queued = len(known), len(queue)
         goal = min(limit, count + STATES_PER_BATCH, count + max(count, waves_from, 1))
-        room = min(2 * MAX_WAVE, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
+        room = min(MAX_SUBMITTED, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
         closely = self._one_by_one > 0 or self._checks.failures or self.by_level or self.steps_by_level
         if closely or self._rest or count < waves_from:
             room = 0

@@ -4,7 +4,7 @@ A *wave* leaves the graph exactly as the search state by state would: with the s
 counts.  It changes nothing if it meets a violation, an error or the limit.  The checker then goes through the
 same states one by one, so only it reports findings, and they do not depend on how a wave was divided.
 
-The next wave is submitted before one is merged, so that the workers need not wait for the main process.
+The next waves are submitted before one is merged, so that the workers need not wait for the main process.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Reversible, Sequence
 from itertools import chain, filterfalse, islice
+from math import ceil
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
@@ -29,7 +30,9 @@ _Expansion: TypeAlias = tuple[list[int], list[int], list[int], list[tuple[int, .
 """The new successors, their origins, the counts, the rows of edges, and the ends of rejected steps."""
 _Constraints: TypeAlias = Sequence[tuple[str, StepTest]]
 
-MAX_WAVE: Final = 4_096
+_MAX_WAVE: Final = 4_096
+MAX_SUBMITTED: Final = 3 * _MAX_WAVE
+"""With only two waves, a worker was idle for a twentieth of the time, during the longer merges."""
 _CHUNKS: Final = 32
 _MIN_CHUNK: Final = 256
 _MAX_SUCCESSORS: Final = 200_000
@@ -69,26 +72,29 @@ class Waves:
         self._reported: _Origins = {}
         """The successors that this process has found in the chunks of a wave up to ``_position``."""
         self._position = (0, 0)
-        self._next: tuple[list[int], WorkBatch[Any, Any]] | None = None
+        self._submitted: deque[tuple[list[int], WorkBatch[Any, Any]]] = deque()
+        """The waves that are not merged yet.  Together they have the first of the waiting states."""
         self.size = 0
         """The number of states in the latest wave."""
 
     def advance(self, room: int, limit: int, jobs: int, initial: deque[int]) -> bool:
         """Take a wave if fewer than ``limit`` states are known afterwards.  Returns whether it did.
 
-        room     the number of states for this wave and the next together.
+        room     the number of states for this wave and the next ones together.
         initial  initial states that are not visited yet.  If there are any, the wave adds the first of them
                  to the graph.  Otherwise it expands the first states of the queue.
 
         Raises OutOfSteps and MemoryLimit.  The object is of no further use after a failure.
         """
         self._workers.start(jobs, (self._expand, self._fingerprints, self._test))
-        waiting, most = initial or self._graph.queue, min(MAX_WAVE, (room + 1) // 2)
+        waiting, most = initial or self._graph.queue, min(_MAX_WAVE, (room + 1) // 2)
         submit = self._submit_tests if initial else self._submit_expansion
-        keys, batch = self._next or submit([*islice(waiting, most)])
+        taken = sum(len(keys) for keys, _ in self._submitted)
+        while taken < room and len(self._submitted) < ceil(room / most):
+            self._submitted.append(submit([*islice(waiting, taken, min(room, taken + most))]))
+            taken += most
+        keys, batch = self._submitted.popleft()
         self.size = len(keys)
-        ahead = [*islice(waiting, self.size, min(room, self.size + most))]
-        self._next = submit(ahead) if ahead else None
         try:
             if initial:
                 self._add_roots(keys, self._workers.results(batch))

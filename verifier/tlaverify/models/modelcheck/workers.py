@@ -76,7 +76,7 @@ class WaveWorkers:
     def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
         """Fork ``jobs - 1`` workers for these functions, unless they run already.
 
-        The functions see all objects as they are now.  Arguments and results must suit ``marshal``.
+        The functions see all objects as they are now.  Arguments and results must suit ``pickle``.
         """
         if jobs < 2 or not self._usable or functions == self._functions:
             return
