@@ -216,6 +216,31 @@ Live == <>(x = 99)"""
     assert finding.status is (Status.VIOLATED if stuck <= 40 else Status.TRUE_IN_ALL)
 
 
+@pytest.mark.parametrize(
+    ("more", "live", "status"),
+    [
+        ("FALSE", "x = 3 ~> x = 60", Status.TRUE_IN_ALL),
+        (r"x = 50 /\ x' = 10", "x = 3 ~> x = 60", Status.VIOLATED),
+        (r"x = 50 /\ x' = 10", "x = 51 ~> x = 60", Status.TRUE_IN_ALL),
+        (r"x = 50 /\ x' = 10", "<>(x = 60)", Status.VIOLATED),
+        (r"x = 50 /\ x' = 10", "[]<>(x = 60)", Status.VIOLATED),
+        (r"x = 60 /\ x' = 10", "[]<>(x = 60)", Status.TRUE_IN_ALL),
+        (r"x = 60 /\ x' = 10", "<>[](x = 20 => [](x # 40))", Status.VIOLATED),
+        ("FALSE", "[](x = 0 => [](x = 40 => <>(x = 20)))", Status.VIOLATED),
+        pytest.param("FALSE", "<>(x = 55)", Status.TRUE_IN_ALL, id="false only from later states"),
+    ],
+)
+def test_a_lasso_may_cross_the_slices_of_a_sweep(
+    tmp_path: Path, more: str, live: str, status: Status
+) -> None:
+    body = rf"""VARIABLE x
+Next == (x < 60 /\ x' = x + 1) \/ ({more})
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Live == {live}"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    assert same_results(model, 200).finding(model.checks(model.system())[0]).status is status
+
+
 def test_a_slow_component_does_not_hide_an_earlier_lasso(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Next == x = 0 /\ x' \in 1..20

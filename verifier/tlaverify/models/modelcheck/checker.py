@@ -272,9 +272,10 @@ class ModelChecker:
             return
         self._traversal.end_waves()
         search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
-        if (jobs := self._traversal.jobs(parallel)) > 1:
+        if parallel and self._traversal.is_wide:
+            jobs = self._traversal.jobs(parallel)
             with suppress(OutOfSteps):  # a lasso may come before the part that takes so long
-                search.rule_out(due.values(), self._workers, jobs)
+                search.rule_out(due.values(), self._workers, jobs, graph.path(graph.newest))
             self._traversal.allow(ITERATIONS_PER_STATE * limit)  # ``find`` repeats some of that work
         for check, formula in due.items():
             try:

@@ -4,16 +4,18 @@ The search looks for an accepted strongly connected component in the product of 
 automaton.  Every state can stutter.  Fairness is evaluated only in components that satisfy the rest.
 
 Sources: R. Tarjan, "Depth-first search and linear graph algorithms" (1972); E. A. Emerson and C.-L. Lei,
-"Modalities for model checking: branching time logic strikes back" (1987), for the refinement of components.
+"Modalities for model checking: branching time logic strikes back" (1987), for the refinement of components;
+E. Renault et al., "Parallel explicit model checking for generalized Büchi automata" (2015), for dead nodes.
 """
 
 from __future__ import annotations
 
-from collections import deque
+import mmap
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import reduce
-from itertools import compress
+from itertools import compress, pairwise
 from operator import and_
 from typing import Final, TypeAlias
 
@@ -25,17 +27,20 @@ from tlaverify.models.modelcheck.step_tests import StepFilter, StepTest, StepTes
 from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
 from tlaverify.models.modelcheck.temporal import Ltl, both
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import WaveWorkers
+from tlaverify.models.modelcheck.workers import MAX_CHUNKS, WaveWorkers
 from tlaverify.models.states.cells import Memo
 from tlaverify.models.states.problems import NotExplored
 
 _Edges: TypeAlias = Mapping[int, Sequence[int]]
+_Move: TypeAlias = tuple[StepTest | None, StepFilter | None, int, bool]
+"""A transition of an automaton: its ``_guard``, its target, and whether an accepted cycle may take it."""
 
 _EDGES_PER_CHARGE: Final = 20_000
 _TRACE_ITERATIONS: Final = 2_000_000_000
 """An accepted component is searched again for its trace.  That may take as long as a million states."""
-_SHARES_PER_JOB: Final = 8
-"""Components differ in their cost, so each process takes several small shares of them."""
+_SLICE: Final = 2_000
+"""The states from which a sweep starts at once.  In a wide graph, neighbouring slices share few nodes."""
+_MIN_SLICES: Final = 16
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +74,7 @@ class LassoSearch:
         """Cases often differ only in their pairs, and then share a product."""
         if self._product is None or self._product.transitions != automaton.transitions:
             self._product = None  # free its memory first
-            self._product = _Product(automaton, self)
+            self._product = _Product(automaton, self, self.initial)
         return self._product
 
     def _cases(self, formula: Ltl) -> Iterator[Automaton]:
@@ -85,45 +90,65 @@ class LassoSearch:
             self._empty.add(automaton)
         return None
 
-    def rule_out(self, formulas: Iterable[Ltl], workers: WaveWorkers, jobs: int) -> None:
-        """Search the cases of the formulas side by side, so that ``find`` can skip those without a lasso."""
+    def rule_out(self, formulas: Iterable[Ltl], workers: WaveWorkers, jobs: int, path: Sequence[int]) -> None:
+        """Search with all jobs, so that ``find`` can skip the cases without a lasso.
+
+        path  the keys of a behaviour that leads deep into the graph.  It only helps to choose the method.
+        """
         try:
             with suppress(NotExplored, NotShared, RecursionError):  # ``find`` meets it again, if it matters
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
                 # No process should begin a large case when the others are nearly done.
                 cases.sort(key=lambda case: -sum(map(len, case.transitions)))
-                if len(cases) == 1:
-                    self._share_components(cases[0], workers, jobs)
-                else:
+                if len(cases) == 1 and self._can_wait(cases[0], path[: len(path) // 2 + 1]):
+                    self._sweep(cases[0], workers, jobs)
+                elif len(cases) > 1 and jobs > 1:
                     self._share_cases(cases, workers, jobs)
         finally:
             workers.stop()
 
     def _share_cases(self, cases: list[Automaton], workers: WaveWorkers, jobs: int) -> None:
         def is_empty(number: int) -> bool:
-            return self._product_with(cases[number]).lasso(cases[number].pairs) is None
+            return self._product_with(cases[number]).accepted_component(cases[number].pairs) is None
 
         workers.start(min(jobs, len(cases)), (is_empty,))
         self._empty.update(compress(cases, workers.map(is_empty, [*range(len(cases))])))
 
-    def _share_components(self, case: Automaton, workers: WaveWorkers, jobs: int) -> None:
-        product = self._product_with(case)  # the workers inherit it
-        size = len(product.components) // (_SHARES_PER_JOB * jobs) + 1
-        starts = [*range(0, len(product.components), size)]
+    def _can_wait(self, case: Automaton, path: Sequence[int]) -> bool:
+        """Whether the automaton can stay in its initial place.  Otherwise a sweep would search too much."""
+        loops = [self.tests(both(move.guards)) for move in case.transitions[0] if move.target == 0]
+        return all(any(holds(*step) for holds in loops) for step in pairwise(path))
+
+    def _sweep(self, case: Automaton, workers: WaveWorkers, jobs: int) -> None:
+        """Rule out a case if the automaton accepts no behaviour from any state, initial or not.
+
+        The sweep searches from one slice of the states after another, the deepest first.  If it finds
+        nothing, it marks all nodes that it has reached as *dead*, and later searches in any process stop at
+        those.  So the products stay small.  A mark that comes too late only causes repeated work.
+        """
+        states = range(len(self.keys))
+        size = max(min(_SLICE, len(states) // _MIN_SLICES), len(states) // MAX_CHUNKS + 1)
+        try:
+            dead = [memoryview(mmap.mmap(-1, len(states))) for _ in case.transitions]
+        except OSError:
+            return
 
         def require_empty(start: int) -> None:
-            if product.lasso(case.pairs, slice(start, start + size)) is not None:
+            seeds = [state for state in states[start : start + size] if not dead[0][state]]
+            product = _Product(case, self, seeds, dead)
+            if product.accepted_component(case.pairs) is not None:
                 raise _HasLasso
+            for place, state in product.nodes():
+                dead[place][state] = 1
 
-        if len(starts) > 1:
-            workers.start(min(jobs, len(starts)), (require_empty,))
-            with suppress(_HasLasso):
-                workers.map(require_empty, starts)
-                self._empty.add(case)
+        workers.start(jobs, (require_empty,))
+        with suppress(_HasLasso):
+            workers.results(workers.submit(require_empty, states[::size][::-1], in_order=True))
+            self._empty.add(case)
 
 
 class _HasLasso(Exception):
-    """The other shares of a case need no search."""
+    """A sweep has found a lasso, which may begin in a state that is not initial."""
 
 
 class _Effort:
@@ -145,30 +170,40 @@ class _Product:
     """The reachable part of the product.  Its nodes are numbered in breadth-first order.
 
     It keeps only the edges that stay inside a component of the automaton that has an accepted cycle.
+
+    seeds  the states in which the automaton starts.
+    dead   only in a sweep: by place and state, whether a node is left out.
     """
 
-    def __init__(self, automaton: Automaton, search: LassoSearch) -> None:
+    def __init__(
+        self, automaton: Automaton, search: LassoSearch, seeds: Sequence[int], dead: Sequence[memoryview] = ()
+    ) -> None:
         self.transitions: Final = automaton.transitions
         self._tests, self._count = search.tests, search.count
+        self._filters: list[tuple[StepFilter | None, StepFilter | None]] = []
         self._pairs: list[tuple[StepFilter | None, StepFilter | None, set[int]]] = []
-        self._parents, self._places = [-1] * len(search.initial), [0] * len(search.initial)
+        self._states, self._parents, self._places = [*seeds], [-1] * len(seeds), [0] * len(seeds)
         self._postponed = {move.target: move.postponed for own in automaton.transitions for move in own}
         """All transitions to a node of the automaton postpone the same bits."""
         self._edges: dict[int, Sequence[int]] = {}
-        self._keys = [*map(search.keys.__getitem__, self._grow(automaton, search))]
-        self.components: Final = sorted(_components(self._edges, self._count), key=min)
+        self._grow(automaton, search, dead)
+        self._keys = [*map(search.keys.__getitem__, self._states)]
+        self._components: Final = sorted(_components(self._edges, self._count), key=min)
 
-    def _grow(self, automaton: Automaton, search: LassoSearch) -> list[int]:
-        """Add all reachable nodes and their edges.  Returns the state of each node."""
-        states, keys, places = [*search.initial], search.keys, self._places
-        nodes = Memo[int, list[int]](lambda _: [-1] * len(keys))  # by place and state
+    def nodes(self) -> Iterator[tuple[int, int]]:
+        """The place and the state of each node."""
+        return zip(self._places, self._states, strict=True)
+
+    def _grow(self, automaton: Automaton, search: LassoSearch, dead: Sequence[memoryview]) -> None:
+        """Add all reachable nodes and their edges."""
+        states, keys, places = self._states, search.keys, self._places
+        # By place and state.  A list is faster, unless few states occur.
+        nodes = Memo[int, list[int] | dict[int, int]](
+            lambda _: defaultdict(lambda: -1) if dead else [-1] * len(keys)
+        )
         for node, state in enumerate(states):
             nodes[0][state] = node
-        cyclic = self._accepting_transitions(automaton)
-        moves = [
-            [(*self._guard(t.guards), t.target, (place, t.target) in cyclic) for t in own]
-            for place, own in enumerate(automaton.transitions)
-        ]
+        moves = self._moves(automaton, sweeping=bool(dead))
         for node, state in enumerate(states):  # grows during the iteration
             edges: list[int] = []
             key, work = keys[state], 1
@@ -180,6 +215,9 @@ class _Product:
                 if select:
                     allowed = self._select(select, keys, state, allowed)
                 work += 1 + len(allowed) // 8
+                if dead:
+                    is_dead = dead[place]
+                    allowed = [after for after in allowed if not is_dead[after]]
                 for after in allowed:
                     if known[after] < 0:
                         known[after] = len(states)
@@ -191,7 +229,17 @@ class _Product:
             if edges:
                 self._edges[node] = tuple(edges)
             self._count(work)
-        return states
+
+    def _moves(self, automaton: Automaton, sweeping: bool) -> list[list[_Move]]:
+        cyclic = self._accepting_transitions(automaton)
+        moves: list[list[_Move]] = [[] for _ in automaton.transitions]
+        for place, own in enumerate(automaton.transitions):
+            for move in own:
+                keep = (place, move.target) in cyclic
+                # A sweep starts from all nodes of place 0, so only a cycle needs edges to them.
+                if keep or move.target != 0 or not sweeping:
+                    moves[place].append((*self._guard(move.guards), move.target, keep))
+        return moves
 
     def _guard(self, guards: Sequence[Ltl]) -> tuple[StepTest | None, StepFilter | None]:
         """A test of the state if that decides, and otherwise a filter of its steps."""
@@ -208,22 +256,27 @@ class _Product:
         )
         return {(s, t) for places in accepting for s in places for t in edges[s] if t in places}
 
-    def lasso(self, conditions: Sequence[StreettPair], share: slice = slice(None)) -> StateLasso | None:
-        """A lasso whose cycle satisfies the conditions and lies in that share of the components."""
+    def accepted_component(self, conditions: Sequence[StreettPair]) -> list[int] | None:
+        """The first component with a cycle that satisfies the conditions."""
         pairs, select = [pair for pair in conditions if pair.recurring], self._tests.selection
         # These remove their edges together, so that the components are computed only once more.
         if stable := [pair.stable for pair in conditions if pair.stable and not pair.recurring]:
             pairs.insert(0, StreettPair(both(stable), None))
-        filters = [
+        self._filters = [
             (select(p.stable) if p.stable else None, select(p.recurring) if p.recurring else None)
             for p in pairs
         ]
-        self._pairs = [(*own, self._tests.unfair_stops[p]) for own, p in zip(filters, pairs, strict=True)]
-        accepted = next((c for c in self.components[share] if self._accepted(self._edges, (c,), ())), None)
-        if accepted is None:
+        self._pairs = [
+            (*own, self._tests.unfair_stops[p]) for own, p in zip(self._filters, pairs, strict=True)
+        ]
+        return next((c for c in self._components if self._accepted(self._edges, (c,), ())), None)
+
+    def lasso(self, conditions: Sequence[StreettPair]) -> StateLasso | None:
+        """A lasso whose cycle satisfies the conditions."""
+        if (accepted := self.accepted_component(conditions)) is None:
             return None
         # The search has reordered the pairs by what this process knew.  The trace must not depend on that.
-        self._pairs = [(*own, set()) for own in filters]
+        self._pairs = [(*own, set()) for own in self._filters]
         with self._tests.instance.allowing(_TRACE_ITERATIONS):
             found = self._accepted(self._edges, (accepted,), ())
         assert found is not None

@@ -30,7 +30,7 @@ from tlaverify.models.modelcheck.value_log import NotShared, ValueLog
 A = TypeVar("A")
 R = TypeVar("R")
 
-_MAX_CHUNKS: Final = 1 << 12
+MAX_CHUNKS: Final = 1 << 12
 _MAX_BATCHES: Final = 4
 _POLL_SECONDS: Final = 0.2
 _ITERATIONS: Final = 100_000_000
@@ -41,14 +41,16 @@ _ITERATIONS: Final = 100_000_000
 class WorkBatch(Generic[A, R]):
     """Chunks that were submitted together.
 
-    number  is higher than that of all earlier batches.
-    offset  where its claims begin in the shared memory.
-    latest  the index of the chunk that this process has claimed last.
+    number    is higher than that of all earlier batches.
+    in_order  whether each process takes the first free chunk.
+    offset    where its claims begin in the shared memory.
+    latest    the index of the chunk that this process has claimed last.
     """
 
     function: Callable[[A], R]
     chunks: Sequence[A]
     number: int
+    in_order: bool
     offset: int = 0
     latest: int = -1
     done: dict[int, R] = field(default_factory=dict)
@@ -83,7 +85,7 @@ class WaveWorkers:
         self.stop()
         self._functions = functions
         with suppress(OSError):  # fewer processes do the same work
-            self._claims = memoryview(mmap.mmap(-1, 8 * _MAX_BATCHES * _MAX_CHUNKS)).cast("Q")
+            self._claims = memoryview(mmap.mmap(-1, 8 * _MAX_BATCHES * MAX_CHUNKS)).cast("Q")
             self._log = ValueLog(self._space.layout)
             self._space.news = []
             for _ in range(1, jobs):
@@ -116,14 +118,16 @@ class WaveWorkers:
         """Whether each worker has another chunk to go on with."""
         return sum(len(b.chunks) - len(b.done) for b in self._shared.values()) > len(self._channels)
 
-    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]:
+    def submit(
+        self, function: Callable[[A], R], chunks: Sequence[A], in_order: bool = False
+    ) -> WorkBatch[A, R]:
         """Let the workers begin with these chunks when they have finished the earlier ones."""
         self._submitted += 1
-        batch = WorkBatch(function, chunks, self._submitted)
-        free = {*range(0, len(self._claims), _MAX_CHUNKS)} - {other.offset for other in self._shared.values()}
-        if self._channels and free and 1 < len(chunks) <= _MAX_CHUNKS:
+        batch = WorkBatch(function, chunks, self._submitted, in_order)
+        free = {*range(0, len(self._claims), MAX_CHUNKS)} - {other.offset for other in self._shared.values()}
+        if self._channels and free and 1 < len(chunks) <= MAX_CHUNKS:
             batch.offset, self._shared[batch.number] = min(free), batch
-            self._tell([(self._functions.index(function), chunks, batch.number, batch.offset)], [])
+            self._tell([(self._functions.index(function), chunks, batch.number, in_order, batch.offset)], [])
         return batch
 
     def results(self, batch: WorkBatch[A, R]) -> list[R]:
@@ -178,6 +182,8 @@ class WaveWorkers:
         """
         claims = self._claims[batch.offset : batch.offset + len(batch.chunks)]
         index = batch.latest + 1
+        while batch.in_order and index < len(claims) and claims[index] >= batch.number:
+            index += 1
         if index == len(claims) or claims[index] >= batch.number:
             runs = groupby(range(len(claims)), lambda i: claims[i] < batch.number)
             longest = max(([*run] for is_free, run in runs if is_free), key=len, default=None)
@@ -256,8 +262,8 @@ class WaveWorkers:
             self._log.catch_up()
             if news:
                 self._space.transitions.adopt(news)
-            for function, chunks, number, offset in batches:
-                self._shared[number] = WorkBatch(self._functions[function], chunks, number, offset)
+            for function, chunks, number, in_order, offset in batches:
+                self._shared[number] = WorkBatch(self._functions[function], chunks, number, in_order, offset)
         instance, batch = self._space.instance, next(iter(self._shared.values()), None)
         if batch is None:
             MessageChannel.wait([channel], _POLL_SECONDS)
