@@ -15,11 +15,14 @@ from multiprocessing import forkserver
 from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
+# Thousands of workers each fill a new context of Z3.  Huge pages halve their page faults.
+os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
 
 import preloaded
 import pytest
 from hypothesis import HealthCheck, settings
 
+from tlaverify.language.semantics.load import KnownModules
 from tlaverify.solvers.pool import _interrupts_blocked
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -62,12 +65,26 @@ def pytest_sessionfinish() -> None:
 def preloaded_workers() -> None:
     """Import once what each of some thousand workers would import on demand."""
     if sys.platform == "linux":
-        modules = ["tlaverify.solvers.schedule.task", "tlaverify.explain.refute", "pysat.solvers"]
+        modules = ["tlaverify.solvers.schedule.task", "tlaverify.explain.refute", "pysat.solvers", "cvc5"]
         for name in modules:
             import_module(name)
         forkserver.set_forkserver_preload(modules)
         with _interrupts_blocked(tracked=True):  # as in the program: workers inherit the server's signal mask
             forkserver.ensure_running()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def shared_library() -> Iterator[None]:
+    """Read each library module once in this process, as a language server does."""
+    library, initialise = KnownModules().library, KnownModules.__init__
+
+    def share(known: KnownModules) -> None:
+        initialise(known)
+        known.library = library
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(KnownModules, "__init__", share)
+        yield
 
 
 @pytest.fixture(scope="session", autouse=True)
