@@ -43,6 +43,7 @@ def _obligations() -> Iterator[Obligation]:
             yield from (o for o in theorem.obligations if not o.omitted and prove_trivial(o) is None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_the_proof_of_a_variant_proves_the_variant_only(variant: str) -> None:
     assert len(false_ones()) >= 500

@@ -93,6 +93,7 @@ FALSE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("statement", FALSE)
 def test_what_is_nearly_a_theorem_is_found_to_be_false(statement: str, tmp_path: Path) -> None:
     text = f"---- MODULE M ----\nEXTENDS SequencesExtTheorems, FiniteSetTheorems\nTHEOREM {statement}\n====\n"

@@ -87,7 +87,7 @@ def obligations(use: Use, folder: Path) -> tuple[Obligation, Obligation]:
     return wrong, right
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_solvers_tell_what_they_know() -> None:
     assert {"log", "abs", "to_real", "seq.unit"} <= set(names_known_to("z3"))
     assert {"bvadd", "bag", "set.union", "fp.add"} <= set(names_known_to("cvc5"))

@@ -50,6 +50,7 @@ def _texts() -> Iterator[tuple[str, ...]]:
                     continue
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_a_planted_mistake_proves_something_false(mistake: str) -> None:
     right, wrong = map(with_symbols_written, MISTAKES[mistake])

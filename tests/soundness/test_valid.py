@@ -19,6 +19,7 @@ from tlaverify.solvers.schedule.run import run
 VALID = sorted((Path(__file__).parent / "valid").glob("*.tla"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", VALID, ids=lambda p: p.stem)
 def test_proved(path: Path) -> None:
     program = load_module(path)

@@ -45,6 +45,7 @@ def test_the_invariant_is_found_and_proved(name: str, capsys: pytest.CaptureFixt
     assert f"{goal} is proved for constants of every size" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SOLVED)
 def test_without_a_guard_there_is_a_trace(
     name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]

@@ -95,6 +95,7 @@ def test_a_proof_is_not_found_by_what_does_not_hold(loaded: str, tmp_path: Path)
     assert "0 of 1 theorems proved" in done.stdout
 
 
+@pytest.mark.slow
 def test_facts_that_contradict_are_not_suggested(missing) -> None:  # type: ignore[no-untyped-def]
     assert missing("Absurd", ABSURD) == {"T": None}
     consistent = ABSURD.replace("n = n + 1 /\\ a = n", "n = 3 /\\ a = n").replace("a = a + 1", "a < 4")

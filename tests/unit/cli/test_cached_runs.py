@@ -104,6 +104,7 @@ def timeless_object(text: str) -> object:
     return found
 
 
+@pytest.mark.slow
 def test_the_same_words_without_parser_or_solver(project: Path) -> None:
     cold = verify(project, "all")
     assert cold.returncode == 10, cold.stderr
@@ -140,6 +141,7 @@ def test_a_counterexample_is_found_again(project: Path) -> None:
     assert timeless(warm.stdout) == timeless(cold.stdout)
 
 
+@pytest.mark.slow
 def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Path) -> None:
     text = MAIN.replace(WRONG, "").replace("BY DEF Half", "OBVIOUS")
     (project / "Main.tla").write_text(text, encoding="utf-8")

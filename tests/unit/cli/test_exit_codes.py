@@ -67,6 +67,7 @@ def test_10_modules_nested_in_two_files_may_have_one_name(tmp_path):
     assert found == [["refuted", "proved"], ["proved", "refuted"]]
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no /dev/full")
 @pytest.mark.parametrize("output", [">&-", ">&- 2>&-", "> /dev/full", "--json > /dev/full"])
 def test_never_0_or_unlisted_where_nothing_can_be_written(output):

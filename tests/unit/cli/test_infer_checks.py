@@ -140,6 +140,7 @@ def test_an_empty_init_never_gives_0(capsys: pytest.CaptureFixture[str], configu
     assert asked(capsys, "None.tla", "-p", "Ok")["exit"] == 11
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("jobs", ["1", "2"])
 def test_a_folder_gets_an_answer_for_each_model(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
     Path("some/deep").mkdir(parents=True)

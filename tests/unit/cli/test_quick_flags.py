@@ -54,6 +54,7 @@ def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     return selectors, RunFlags(**parsed)
 
 
+@pytest.mark.slow
 @given(WORDS)
 @settings(max_examples=300, deadline=None)
 def test_what_is_read_quickly_is_what_typer_reads(words: list[str]) -> None:

@@ -6,6 +6,8 @@ import json
 import subprocess
 from pathlib import Path
 
+import pytest
+
 DEFINITIONS = ("Typed", "Step", "Guarded", "Bump", "Low", "Set", "AllLow")
 MODULE = r"""---- MODULE Told ----
 EXTENDS Integers
@@ -30,6 +32,7 @@ THEOREM Inner == ASSUME NEW k \in Int, Guarded PROVE Set(k) => Guarded'
 """
 
 
+@pytest.mark.slow
 def test_the_sentence_is_what_was_proved(loaded: str, tmp_path: Path) -> None:
     def verify(*words: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(

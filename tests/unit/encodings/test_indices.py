@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from functools import cache
 from random import Random
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -79,6 +80,7 @@ def value(e: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -
     return OPERATORS[e.op.text](*args)
 
 
+@pytest.mark.slow
 @settings(max_examples=250, deadline=None)
 @given(st.randoms(use_true_random=True))
 def test_restated_formulas_have_the_same_value(rng: Random) -> None:

@@ -64,6 +64,7 @@ def obligation(folder: Path, statement: str, constants: str = "f, _ %% _, _ || _
     return made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("solver", ["z3", "cvc5"])
 @pytest.mark.parametrize(
     ("statement", "answer"),

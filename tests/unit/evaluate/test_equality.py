@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -78,6 +79,7 @@ def functions_of_like_arguments(value: Value) -> bool:
     return True
 
 
+@pytest.mark.slow
 @settings(max_examples=1500, deadline=None)
 @given(VALUES, VALUES)
 @example(frozenset([function({"a": 1})]), frozenset([function({"a": "a"})]))
@@ -89,6 +91,7 @@ def test_equal(a: Value, b: Value) -> None:
         assert decided(equal(a, b, Work())) == (True if a == b else plainly(a, b))
 
 
+@pytest.mark.slow
 @settings(max_examples=500, deadline=None)
 @given(VALUES, st.lists(VALUES, max_size=4))
 def test_member_and_distinct(x: Value, items: list[Value]) -> None:

@@ -96,6 +96,7 @@ OBVIOUS
 """
 
 
+@pytest.mark.slow
 def test_a_search_that_was_cut_short_is_no_search_in_vain(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -125,6 +125,7 @@ def test_a_counterexample_satisfies_the_whole_candidate(capsys: Capture) -> None
     assert sorted(example["changed"]) == ["locked", "pc"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "broken"),
     [
@@ -286,6 +287,7 @@ def test_the_names_of_lemmas_avoid_those_of_bound_variables(capsys: Capture) -> 
     assert asked(capsys, "Lock.tla", "--invariant", "Inv", *lemmas)["exit"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fact", "open_", "objection"),
     [
@@ -453,6 +455,7 @@ Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
     return "Stages.tla", "--invariant", "Inv", "--budget", "0.3"
 
 
+@pytest.mark.slow
 def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
     found = asked(capsys, *stages("owner = {}"), "--write")
     assert found["exit"] == 0 and len(cells(found)) == 45

@@ -104,8 +104,8 @@ def answer(folder: Path, text: str, constants: str, budget: float = 1.0, jobs: i
     return api.infer(folder / "Model.tla", job=job).answers["Inv"]
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize("name", MODELS)
-@pytest.mark.slow
 def test_the_invariant_is_proved_for_every_size(name: str, tmp_path: Path) -> None:
     text, constants, _ = MODELS[name]
     found = answer(tmp_path, text, constants)

@@ -89,6 +89,7 @@ def test_a_local_definition_is_not_taken_for_another_of_its_name(ask: Ask) -> No
     assert ask("Top.tla", "-p", "Safety")["exit"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fact", "why"),
     [("THEOREM {} == FALSE", "which is omitted"), ("AXIOM {} == FALSE", "the question does not")],

@@ -16,9 +16,11 @@ ROWS = [
     [part.strip() for part in line.split("|")]
     for line in (MODELS / "answers.txt").read_text(encoding="utf-8").splitlines()[1:]
 ]
+LONG = {"work/Upload", "work/JobQueue", "constants/Sums"}
+CASES = [pytest.param(*row, id=row[0], marks=[pytest.mark.drill] if row[0] in LONG else []) for row in ROWS]
 
 
-@pytest.mark.parametrize(("module", "name", "results", "assumed"), ROWS, ids=[row[0] for row in ROWS])
+@pytest.mark.parametrize(("module", "name", "results", "assumed"), CASES)
 def test_the_answer(
     module: str, name: str, results: str, assumed: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -73,24 +73,31 @@ def infer(text: str, name: str, *flags: str) -> int:
 
 
 @pytest.mark.parametrize(
-    ("module", "name", "words", "right", "wrong"),
+    ("module", "name", "words"),
     [
-        ("Mailbox", "TypeOK", r'pc[c] = "asked" => box[c] \in [item : Item]', "box[c].item", "box[c]"),
-        (
-            "Peers",
-            "NeverNext",
-            "IndInv => NeverNext\n  BY DEF IndInv, ",
-            "@ + 1",
-            "IF @ > 1000 THEN @ - 1 ELSE @ + 1",
+        pytest.param(
+            "Mailbox", "TypeOK", r'pc[c] = "asked" => box[c] \in [item : Item]', marks=pytest.mark.drill
         ),
+        ("Peers", "NeverNext", "IndInv => NeverNext\n  BY DEF IndInv, "),
     ],
 )
-def test_without_a_search(module: str, name: str, words: str, right: str, wrong: str) -> None:
+def test_without_a_search(module: str, name: str, words: str) -> None:
     text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
     assert infer(text, name) == 0
     assert words in Path("Proof.tla").read_text(encoding="utf-8")
     assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
-    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == (10 if module == "Mailbox" else 11)
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "right", "wrong", "code"),
+    [
+        ("Mailbox", "TypeOK", "box[c].item", "box[c]", 10),
+        ("Peers", "NeverNext", "@ + 1", "IF @ > 1000 THEN @ - 1 ELSE @ + 1", 11),
+    ],
+)
+def test_their_false_twins_fail(module: str, name: str, right: str, wrong: str, code: int) -> None:
+    text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
+    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == code
 
 
 def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:

@@ -90,6 +90,7 @@ def test_which_theorems_of_the_library_are_proved(project):
     assert lines[2].strip() == "proved by the library's tests from NaturalsInduction!NatInduction"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("theorem", "kinds", "code", "words"),
     [

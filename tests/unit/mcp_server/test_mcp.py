@@ -181,6 +181,7 @@ def endless(project: Path) -> Path:
     return project
 
 
+@pytest.mark.slow
 async def test_a_time_limit_gives_a_partial_result(installed, endless) -> None:
     async with serving(installed, endless) as client:
         seconds = 1
@@ -228,6 +229,7 @@ def test_other_commands_do_not_load_the_sdk() -> None:
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0
 
 
+@pytest.mark.slow
 async def test_results_are_kept_between_calls_but_not_for_a_changed_module(installed, project) -> None:
     held = [r'\A c \in Client : pc[c] = "working" => held']
     async with serving(installed, project) as client:

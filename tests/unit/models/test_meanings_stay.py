@@ -144,6 +144,7 @@ def test_the_proof_of_another_model_is_never_replaced(folder: Folder) -> None:
     assert text_of("BitModelProof.tla") == proof
 
 
+@pytest.mark.slow
 def test_two_models_with_one_name(folder: Folder) -> None:
     for name, top in (("one", 3), ("two", 4)):
         body = f"VARIABLE x\nNext == x' = (x + 1) % {top}\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in 0..3"

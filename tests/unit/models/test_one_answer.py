@@ -19,6 +19,7 @@ THEOREM Safe == Spec => []Ok
 <1> QED BY <1>1, <1>2, PTL DEF Spec"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "module", "code", "text"),
     [
@@ -90,6 +91,7 @@ def test_init_and_next_do_not_take_the_fairness_from_a_named_property(folder: Fo
     assert folder.verify("infer Boil.tla -p Boils") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", ["SYMMETRY Ok", "CONSTRAINT Bad", "VIEW Seen"])
 def test_a_proof_does_not_excuse_an_error_of_the_configuration(folder: Folder, limit: str) -> None:
     body = "VARIABLE x\nNext == x' = (x + 1) % 4\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in Nat\n"

@@ -251,19 +251,30 @@ def test_an_action_may_filter_a_queue(ask: Ask) -> None:
 
 
 @pytest.mark.parametrize(
-    ("model", "component", "old", "new"),
+    ("model", "component"),
     [
-        ("Turns", "advances: turn", "turn' = 1 - p", "turn' = turn"),
-        ("Spin", "holds throughout: \\E q \\in Proc", "lock' = FALSE", "lock' = TRUE"),
-        ("Pipeline", "m <= ", "![n + 1] =", "![1] ="),
+        pytest.param("Turns", "advances: turn", marks=pytest.mark.drill),
+        ("Spin", "holds throughout: \\E q \\in Proc"),
+        pytest.param("Pipeline", "m <= ", marks=pytest.mark.drill),
     ],
 )
 def test_rankings_for_listed_processes_for_some_process_and_along_a_line(
-    ask: Ask, model: str, component: str, old: str, new: str
+    ask: Ask, model: str, component: str
 ) -> None:
     progress = ask(f"{model}.tla")["Progress"]
     assert progress["status"] == "proved"
     assert any(component in c for r in progress["temporal"]["rankings"] for c in r["components"])
+
+
+@pytest.mark.parametrize(
+    ("model", "old", "new"),
+    [
+        ("Turns", "turn' = 1 - p", "turn' = turn"),
+        ("Spin", "lock' = FALSE", "lock' = TRUE"),
+        ("Pipeline", "![n + 1] =", "![1] ="),
+    ],
+)
+def test_the_false_twins_of_these_rankings_are_violated(ask: Ask, model: str, old: str, new: str) -> None:
     change(f"{model}.tla", old, new)
     assert ask(f"{model}.tla")["Progress"]["status"] == "violated"
 

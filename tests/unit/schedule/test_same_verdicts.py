@@ -46,6 +46,7 @@ def outcomes(obligations: list[Obligation], **settings: object) -> dict[str, tup
     }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_whatever_the_order_the_workers_and_their_deaths(
     obligations: list[Obligation], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

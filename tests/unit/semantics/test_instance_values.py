@@ -89,6 +89,7 @@ def value_of(scope: Scope, name: str) -> tuple[Defined, Symbol]:
     return entry, entry.definition.params[0]
 
 
+@pytest.mark.slow
 @settings(max_examples=25, deadline=None, suppress_health_check=list(HealthCheck))
 @given(data=st.data())
 def test_values(data: st.DataObject, tmp_path_factory: pytest.TempPathFactory) -> None:

@@ -36,6 +36,7 @@ SYSTEMS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("system", "text", "cfg", "count"), SYSTEMS, ids=[s[0] for s in SYSTEMS])
 def test_distinct_states(
     system: str, text: str, cfg: str, count: int, tlc: Callable[..., str], tmp_path: Path

@@ -74,6 +74,7 @@ def chains(draw: st.DrawFn) -> list[str]:
     return tokens
 
 
+@pytest.mark.slow
 @settings(max_examples=1000, deadline=None)
 @given(chains())
 def test_nests_as_precedence_climbing_does(tokens: list[str]) -> None:

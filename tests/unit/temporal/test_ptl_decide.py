@@ -230,6 +230,7 @@ def test_excluded_middle_and_conjunctions(f: Formula, g: Formula) -> None:
 # -- certificates that are wrong ------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @settings(max_examples=300, deadline=None)
 @given(formulas(("p", "q"), 6), st.data())
 def test_no_certificate_is_accepted_for_a_formula_with_a_model(f: Formula, data: st.DataObject) -> None:
