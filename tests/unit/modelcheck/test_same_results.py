@@ -241,6 +241,32 @@ Live == {live}"""
     assert same_results(model, 200).finding(model.checks(model.system())[0]).status is status
 
 
+@pytest.mark.parametrize(("goal", "status"), [(99, Status.TRUE_IN_ALL), (100, Status.VIOLATED)])
+def test_a_sweep_that_gives_up_decides_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, goal: int, status: Status
+) -> None:
+    monkeypatch.setattr("tlaverify.models.modelcheck.liveness._SLICE", 1)
+    body = rf"""VARIABLE x
+Next == x' = (x + 1) % 100
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Live == []<>(x = {goal})"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    assert same_results(model, 200).finding(model.checks(model.system())[0]).status is status
+
+
+@pytest.mark.slow
+def test_each_slice_of_a_sweep_has_its_own_allowance_with_any_number_of_jobs(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Next == x' = -x
+Spec == x \in 1..30 /\ [][Next]_x /\ WF_x(Next)
+Live == <>[][\A i \in 1..300 : \A j \in 1..300 : i + j + x + x' > 0]_x"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
+    live = model.checks(model.system())[0]
+    plain, one, two = (explored(model, r, 200).finding(live) for r in (PLAIN, CACHED, PARALLEL))
+    assert (plain.status, plain.reason) == (Status.NOT_CHECKED, "the search for a lasso did not end")
+    assert one.status is two.status is Status.TRUE_IN_ALL
+
+
 def test_a_slow_component_does_not_hide_an_earlier_lasso(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Next == x = 0 /\ x' \in 1..20
@@ -295,6 +321,12 @@ Init == c = <<0, 0, 0>> /\ sums = {0}
 Next == \E i \in 1..3 : c[i] < 9 /\ c' = [c EXCEPT ![i] = @ + 1] /\ sums' = {c'[1] + c'[2], c'[3]}
 Inv == \A x \in sums : x < 19"""
     return read(tmp_path_factory.mktemp("counters"), body, "INIT Init NEXT Next INVARIANT Inv")
+
+
+def test_more_than_two_waves_may_be_under_way(counters: TlcModel, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("tlaverify.models.modelcheck.waves._MAX_WAVE", 8)
+    for limit in (700, 5_000):
+        same_results(counters, limit)
 
 
 def children() -> set[int]:

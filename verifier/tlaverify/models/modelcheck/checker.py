@@ -162,7 +162,8 @@ class ModelChecker:
         if self.error is not None and not coverage.states:
             return not_checked(coverage, self.error)
         if not coverage.states:
-            return Finding(Status.NOT_CHECKED, coverage, reason=coverage.stopped or "no state was explored")
+            lacking = "the search for a lasso did not end" if self._graph.parents else "no state was explored"
+            return Finding(Status.NOT_CHECKED, coverage, reason=coverage.stopped or lacking)
         if check.kind in (CheckKind.POSSIBLE, CheckKind.POSTCONDITION):
             return self._at_the_end(check, coverage)
         if check in self._checks.false_if_fair and (coverage.constraints or not coverage.complete):
@@ -271,12 +272,21 @@ class ModelChecker:
         if not coverage.states or not due or self.out_of_memory:
             return
         self._traversal.end_waves()
-        search = LassoSearch(graph.roots, graph.edges, self._checks.tests, self._workers.pulse)
-        if parallel and self._traversal.is_wide:
-            jobs = self._traversal.jobs(parallel)
-            with suppress(OutOfSteps):  # a lasso may come before the part that takes so long
-                search.rule_out(due.values(), self._workers, jobs, graph.path(graph.newest))
-            self._traversal.allow(ITERATIONS_PER_STATE * limit)  # ``find`` repeats some of that work
+        shared = parallel and self._traversal.is_wide
+
+        def renew_allowance() -> None:
+            if shared:  # a limit on the total would depend on the number of jobs
+                self._traversal.allow(ITERATIONS_PER_STATE * limit)
+
+        search = LassoSearch(
+            graph.roots, graph.edges, self._checks.tests, self._workers.pulse, renew_allowance
+        )
+        if shared:
+            median = next(islice(graph.parents, len(graph.parents) // 2, None))
+            with suppress(OutOfSteps, MemoryLimit):  # ``find`` may need less of the graph
+                search.rule_out(
+                    due.values(), self._workers, self._traversal.jobs(parallel), graph.path(median)
+                )
         for check, formula in due.items():
             try:
                 lasso = search.find(formula)
@@ -284,6 +294,7 @@ class ModelChecker:
                 self._require_values(check)  # this finds a trace to the error, if it is in a state
                 self._checks.give_up(check, error)
                 continue
+            renew_allowance()
             if lasso is None:
                 self._require_values(check)
                 self._live_coverage[check] = coverage

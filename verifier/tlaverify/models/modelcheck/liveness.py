@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import reduce
 from itertools import compress, pairwise
+from math import inf
 from operator import and_
 from typing import Final, TypeAlias
 
@@ -41,6 +42,8 @@ _TRACE_ITERATIONS: Final = 2_000_000_000
 _SLICE: Final = 2_000
 """The states from which a sweep starts at once.  In a wide graph, neighbouring slices share few nodes."""
 _MIN_SLICES: Final = 16
+_MAX_REACH: Final = 0.125
+"""A sweep ends if one slice leads to this share of the graph.  All jobs would then build the same product."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,12 +60,19 @@ class LassoSearch:
     initial  the keys of the initial states.
     edges    a state that is not expanded in them can only stutter.
     pulse    is called now and then, and may raise an exception to end the search.
+    renew    is called before each case and each slice, in the process that searches it.
     """
 
     def __init__(
-        self, initial: Sequence[int], edges: NumberedEdges, tests: StepTests, pulse: Callable[[], None]
+        self,
+        initial: Sequence[int],
+        edges: NumberedEdges,
+        tests: StepTests,
+        pulse: Callable[[], None],
+        renew: Callable[[], None] = lambda: None,
     ) -> None:
         self.tests, self.count = tests, _Effort(pulse).count
+        self._renew = renew
         self._empty: set[Automaton] = set()
         """The automata that accept no behaviour of the graph."""
         self._product: _Product | None = None
@@ -85,6 +95,7 @@ class LassoSearch:
         for automaton in self._cases(formula):
             if automaton in self._empty:
                 continue
+            self._renew()
             if (lasso := self._product_with(automaton).lasso(automaton.pairs)) is not None:
                 return lasso
             self._empty.add(automaton)
@@ -93,14 +104,14 @@ class LassoSearch:
     def rule_out(self, formulas: Iterable[Ltl], workers: WaveWorkers, jobs: int, path: Sequence[int]) -> None:
         """Search with all jobs, so that ``find`` can skip the cases without a lasso.
 
-        path  the keys of a behaviour that leads deep into the graph.  It only helps to choose the method.
+        path  the keys of a behaviour that leads to a typical state.  It only helps to choose the method.
         """
         try:
             with suppress(NotExplored, NotShared, RecursionError):  # ``find`` meets it again, if it matters
                 cases = list(dict.fromkeys(case for formula in formulas for case in self._cases(formula)))
                 # No process should begin a large case when the others are nearly done.
                 cases.sort(key=lambda case: -sum(map(len, case.transitions)))
-                if len(cases) == 1 and self._can_wait(cases[0], path[: len(path) // 2 + 1]):
+                if len(cases) == 1 and self._can_wait(cases[0], path):
                     self._sweep(cases[0], workers, jobs)
                 elif len(cases) > 1 and jobs > 1:
                     self._share_cases(cases, workers, jobs)
@@ -109,6 +120,7 @@ class LassoSearch:
 
     def _share_cases(self, cases: list[Automaton], workers: WaveWorkers, jobs: int) -> None:
         def is_empty(number: int) -> bool:
+            self._renew()
             return self._product_with(cases[number]).accepted_component(cases[number].pairs) is None
 
         workers.start(min(jobs, len(cases)), (is_empty,))
@@ -124,7 +136,8 @@ class LassoSearch:
 
         The sweep searches from one slice of the states after another, the deepest first.  If it finds
         nothing, it marks all nodes that it has reached as *dead*, and later searches in any process stop at
-        those.  So the products stay small.  A mark that comes too late only causes repeated work.
+        those.  No process can be the first to mark a node of an accepted cycle: it would have seen the whole
+        cycle.  So the marks need no lock, and a late one only causes repeated work.
         """
         states = range(len(self.keys))
         size = max(min(_SLICE, len(states) // _MIN_SLICES), len(states) // MAX_CHUNKS + 1)
@@ -134,21 +147,22 @@ class LassoSearch:
             return
 
         def require_empty(start: int) -> None:
+            self._renew()
             seeds = [state for state in states[start : start + size] if not dead[0][state]]
             product = _Product(case, self, seeds, dead)
             if product.accepted_component(case.pairs) is not None:
-                raise _HasLasso
+                raise _SweepFailed  # this ends a worker, and the caller then repeats its slice
             for place, state in product.nodes():
                 dead[place][state] = 1
 
         workers.start(jobs, (require_empty,))
-        with suppress(_HasLasso):
+        with suppress(_SweepFailed):
             workers.results(workers.submit(require_empty, states[::size][::-1], in_order=True))
             self._empty.add(case)
 
 
-class _HasLasso(Exception):
-    """A sweep has found a lasso, which may begin in a state that is not initial."""
+class _SweepFailed(Exception):
+    """A sweep has found a lasso, which need not begin in an initial state, or its product is too large."""
 
 
 class _Effort:
@@ -172,7 +186,8 @@ class _Product:
     It keeps only the edges that stay inside a component of the automaton that has an accepted cycle.
 
     seeds  the states in which the automaton starts.
-    dead   only in a sweep: by place and state, whether a node is left out.
+    dead   only in a sweep: by place and state, whether a node is left out.  The constructor then raises
+           _SweepFailed if the product is too large.
     """
 
     def __init__(
@@ -181,6 +196,7 @@ class _Product:
         self.transitions: Final = automaton.transitions
         self._tests, self._count = search.tests, search.count
         self._filters: list[tuple[StepFilter | None, StepFilter | None]] = []
+        """The conditions of the latest ``accepted_component``, in their original order."""
         self._pairs: list[tuple[StepFilter | None, StepFilter | None, set[int]]] = []
         self._states, self._parents, self._places = [*seeds], [-1] * len(seeds), [0] * len(seeds)
         self._postponed = {move.target: move.postponed for own in automaton.transitions for move in own}
@@ -204,7 +220,10 @@ class _Product:
         for node, state in enumerate(states):
             nodes[0][state] = node
         moves = self._moves(automaton, sweeping=bool(dead))
+        room = max(4 * _SLICE, _MAX_REACH * len(keys)) if dead else inf
         for node, state in enumerate(states):  # grows during the iteration
+            if node > room:
+                raise _SweepFailed
             edges: list[int] = []
             key, work = keys[state], 1
             for holds, select, place, keep in moves[places[node]]:

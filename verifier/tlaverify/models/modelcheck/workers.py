@@ -32,6 +32,7 @@ R = TypeVar("R")
 
 MAX_CHUNKS: Final = 1 << 12
 _MAX_BATCHES: Final = 4
+"""Three waves and the tests of one.  The caller computes any further batch alone."""
 _POLL_SECONDS: Final = 0.2
 _ITERATIONS: Final = 100_000_000
 """After this many iterations in one chunk a worker gives up, and the caller's own limit decides."""
