@@ -56,27 +56,48 @@ def replace_in(file: str, old: str, new: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("module", "name", "needed", "right", "wrong"),
+    ("module", "name", "needed"),
     [
-        ("Relay", "TypeOK", "q = <<>>", r"/\ q # <<>> /\ busy'", r"/\ busy'"),
-        ("Lookup", "TypeOK", '"blank"', r'/\ card.owner # "blank"', r"/\ TRUE"),
-        ("Shelf", "StillThere", "mark", "marked' = row[i]", "marked' = row[1]"),
-        ("Calls", "Alone", 'stack[p][1].pc = "work"', r"/\ ~held /\ held'", r"/\ held'"),
-        ("Plain2", "Right", "defaultInitValue", "k' = 3", "k' = 4"),
-        ("Boxes", "Rest", "0 < Size", "THEN 0 ELSE", "THEN 1 ELSE"),
-        ("Newest", "TypeOK", "CHOOSE", "IF old = {} THEN S", "IF S = {} THEN S"),
-        ("Turnstile", "NeverStuck", "Proc # {}", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
-        ("Pool", "NotOvercommitted", "Used(Tenants) = Pages", "free + leased[t]", "free + 2"),
-        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2"),
-        ("Unrelated", "Alone", "busy", r"~busy /\ at[d]", "at[d]"),
+        ("Relay", "TypeOK", "q = <<>>"),
+        ("Lookup", "TypeOK", '"blank"'),
+        ("Shelf", "StillThere", "mark"),
+        ("Calls", "Alone", 'stack[p][1].pc = "work"'),
+        ("Plain2", "Right", "defaultInitValue"),
+        ("Boxes", "Rest", "0 < Size"),
+        ("Newest", "TypeOK", "CHOOSE"),
+        ("Turnstile", "NeverStuck", "Proc # {}"),
+        ("Pool", "NotOvercommitted", "Used(Tenants) = Pages"),
+        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.drill),
+        ("Unrelated", "Alone", "busy"),
     ],
 )
-def test_a_proof_and_its_false_twin(
-    capsys: pytest.CaptureFixture[str], module: str, name: str, needed: str, right: str, wrong: str
+def test_the_proof_has_the_needed_fact(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, needed: str
 ) -> None:
     found = infer(capsys, module, "-p", name)
     assert statuses(found) == {name: "proved"}
     assert needed in found["proof"]["text"]
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "right", "wrong"),
+    [
+        ("Relay", "TypeOK", r"/\ q # <<>> /\ busy'", r"/\ busy'"),
+        ("Lookup", "TypeOK", r'/\ card.owner # "blank"', r"/\ TRUE"),
+        ("Shelf", "StillThere", "marked' = row[i]", "marked' = row[1]"),
+        ("Calls", "Alone", r"/\ ~held /\ held'", r"/\ held'"),
+        ("Plain2", "Right", "k' = 3", "k' = 4"),
+        ("Boxes", "Rest", "THEN 0 ELSE", "THEN 1 ELSE"),
+        ("Newest", "TypeOK", "IF old = {} THEN S", "IF S = {} THEN S"),
+        ("Turnstile", "NeverStuck", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
+        ("Pool", "NotOvercommitted", "free + leased[t]", "free + 2"),
+        ("Bank", "NoMoneyPrinted", "![b] = @ + n", "![b] = @ + 2"),
+        ("Unrelated", "Alone", r"~busy /\ at[d]", "at[d]"),
+    ],
+)
+def test_its_false_twin_is_violated(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, right: str, wrong: str
+) -> None:
     replace_in(f"{module}.tla", right, wrong)
     twin = infer(capsys, module, "-p", name, "--budget", "0.02")
     assert statuses(twin)[name] != "proved"
