@@ -104,8 +104,10 @@ def answer(folder: Path, text: str, constants: str, budget: float = 1.0, jobs: i
     return api.infer(folder / "Model.tla", job=job).answers["Inv"]
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("name", MODELS)
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", [pytest.param(n, marks=pytest.mark.drill) if n == "stamps" else n for n in MODELS]
+)
 def test_the_invariant_is_proved_for_every_size(name: str, tmp_path: Path) -> None:
     text, constants, _ = MODELS[name]
     found = answer(tmp_path, text, constants)

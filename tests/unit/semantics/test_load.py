@@ -204,10 +204,11 @@ def test_deep_nesting_is_no_crash(tmp_path: Path) -> None:
 
 def test_loads_can_share_the_library(tmp_path: Path) -> None:
     shared = KnownModules()
+    shared.library = {}  # not that of the fixture shared_library
     one = load_module(write(tmp_path, "One", "A == 1", "FiniteSetTheorems"), [], shared)
     two = load_module(write(tmp_path, "Two", "A == 1", "FiniteSetTheorems"), [], shared)
     three = load_module(write(tmp_path, "Three", "A == 1", "Naturals"), [], shared)
-    assert one.modules["FiniteSets"] is two.modules["FiniteSets"]
+    assert one.modules["FiniteSets"] is two.modules["FiniteSets"] is shared.library["FiniteSets"]
     assert set(one.modules) - {"One"} == set(two.modules) - {"Two"}
     assert set(three.modules) == {"Three", "Naturals"}
 
