@@ -267,6 +267,20 @@ Live == <>[][\A i \in 1..300 : \A j \in 1..300 : i + j + x + x' > 0]_x"""
     assert one.status is two.status is Status.TRUE_IN_ALL
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("resources", [CACHED, PARALLEL], ids=["one job", "two jobs"])
+def test_a_property_that_is_too_slow_stays_open_and_stops_no_other(
+    tmp_path: Path, resources: Resources
+) -> None:
+    body = r"""VARIABLE x
+Spec == x \in 1..60 /\ [][x' = x]_x
+Slow == []<>(\A i \in 1..3000 : \A j \in 1..3000 : i + j + x > 0)
+Other == <>(x > 0)"""
+    model = read(tmp_path, body, "SPECIFICATION Spec PROPERTY Slow Other CHECK_DEADLOCK FALSE")
+    findings = map(explored(model, resources, 200).finding, model.checks(model.system()))
+    assert [finding.status for finding in findings] == [Status.NOT_CHECKED, Status.TRUE_IN_ALL]
+
+
 def test_a_slow_component_does_not_hide_an_earlier_lasso(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Next == x = 0 /\ x' \in 1..20

@@ -290,6 +290,11 @@ class ModelChecker:
         for check, formula in due.items():
             try:
                 lasso = search.find(formula)
+            except OutOfSteps:
+                if not shared:
+                    raise
+                renew_allowance()
+                continue  # the check keeps the coverage of its last finished search
             except NotExplored as error:
                 self._require_values(check)  # this finds a trace to the error, if it is in a state
                 self._checks.give_up(check, error)

@@ -113,7 +113,7 @@ class LassoSearch:
                 cases.sort(key=lambda case: -sum(map(len, case.transitions)))
                 if len(cases) == 1 and self._can_wait(cases[0], path):
                     self._sweep(cases[0], workers, jobs)
-                elif len(cases) > 1 and jobs > 1:
+                elif len(cases) > 1:  # also with one job, so that a slow case gets as many attempts
                     self._share_cases(cases, workers, jobs)
         finally:
             workers.stop()
