@@ -282,6 +282,7 @@ class ModelChecker:
             graph.roots, graph.edges, self._checks.tests, self._workers.pulse, renew_allowance
         )
         if shared:
+            # With liveness there are no fingerprints, so this is a key.
             median = next(islice(graph.parents, len(graph.parents) // 2, None))
             with suppress(OutOfSteps, MemoryLimit):  # ``find`` may need less of the graph
                 search.rule_out(

@@ -42,6 +42,7 @@ _TRACE_ITERATIONS: Final = 2_000_000_000
 _SLICE: Final = 2_000
 """The states from which a sweep starts at once.  In a wide graph, neighbouring slices share few nodes."""
 _MIN_SLICES: Final = 16
+"""A small graph gets smaller slices, so that each job has several."""
 _MAX_REACH: Final = 0.125
 """A sweep ends if one slice leads to this share of the graph.  All jobs would then build the same product."""
 
@@ -220,6 +221,7 @@ class _Product:
         for node, state in enumerate(states):
             nodes[0][state] = node
         moves = self._moves(automaton, sweeping=bool(dead))
+        # A slice of a small graph may exceed that share with its seeds and their successors alone.
         room = max(4 * _SLICE, _MAX_REACH * len(keys)) if dead else inf
         for node, state in enumerate(states):  # grows during the iteration
             if node > room:

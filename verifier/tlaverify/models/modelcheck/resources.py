@@ -19,7 +19,7 @@ _INTERVAL_SECONDS: Final = 0.05
 
 @dataclass(frozen=True, slots=True)
 class Resources:
-    """How to explore.  Only ``memory`` can change a result.
+    """How to explore.  Only ``memory`` can change a result, except near the limit on iterations (ADR 058).
 
     jobs    the number of processes, including the calling one.
     memory  the MiB by which each of them may grow; 0 for as much as the machine has.

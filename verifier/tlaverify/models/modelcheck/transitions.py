@@ -38,7 +38,10 @@ _USELESS_MISS_RATE: Final = 0.99
 _STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
 _GUARD_SHARE: Final = 0.25
-"""Most ground actions of a joined case stop at their guard, which takes about this share of a whole call."""
+"""Most ground actions of a joined case stop at their guard, which counts as this share of a call.
+
+The share is an estimate, not a measurement.
+"""
 
 
 @dataclass(slots=True, eq=False)
