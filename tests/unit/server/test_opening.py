@@ -26,6 +26,12 @@ def test_there_are_marks_for_a_text_that_means_nothing(edit: Callable[[], Editor
     editor = edit()
     uri = editor.open(tmp_path / "Main.tla", MAIN.replace("EXTENDS Base", "EXTENDS Missing"))
     assert editor.marks(uri, bool) == {3: "pending", 5: "pending", 7: "pending"}
+
+
+def test_a_missing_module_is_reported(edit: Callable[[], Editor], tmp_path: Path) -> None:
+    """A test of its own, because this diagnostic may arrive before or after the first marks."""
+    editor = edit()
+    uri = editor.open(tmp_path / "Main.tla", MAIN.replace("EXTENDS Base", "EXTENDS Missing"))
     assert "Missing" in editor.diagnostics(uri, bool)[0]["message"]
 
 
