@@ -7,13 +7,17 @@ BIN := .venv/Scripts
 CANDIDATES := python py python3
 else
 BIN := .venv/bin
-CANDIDATES := python3 python3.14 python3.13 python3.12 python3.11 python
+# A distribution builds its Python with profile-guided optimisation, which saves a quarter of the suite's time.
+CANDIDATES := /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11 python
 endif
 
-# The first Python that runs and is new enough (asked once, and only when a target needs it).
+# The first Python that is new enough and can create environments (asked once, and only when a target needs it).
 PYTHON ?= $(eval PYTHON := $(shell for p in $(CANDIDATES); do \
-	if $$p -c 'import sys, venv; sys.exit(sys.version_info < (3, 11))' >/dev/null 2>&1; then echo $$p; break; fi; \
-	done))$(or $(PYTHON),$(error no Python 3.11 or newer found; name one with PYTHON=...))
+	if $$p -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))' >/dev/null 2>&1; then echo $$p; break; fi; \
+	done))$(or $(PYTHON),$(error found no Python 3.11 or newer with venv (on Debian: apt install python3-venv); name one with PYTHON=...))
+
+# Tests start the program a thousand times, and uv compiles nothing in advance.
+unexport PYTHONDONTWRITEBYTECODE
 
 LOCK := requirements/build.txt requirements/runtime.txt pyproject.toml tools/bootstrap.py
 PYTEST_ARGS ?= -q -n auto --dist worksteal
@@ -48,9 +52,8 @@ help:
 .venv/.dev-stamp: $(LOCK) requirements/dev.txt tools/schemas.py
 	@$(PYTHON) tools/bootstrap.py dev
 
-.venv/.docs-stamp: .venv/.runtime-stamp requirements/docs.txt
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check -r requirements/docs.txt
-	@touch $@
+.venv/.docs-stamp: $(LOCK) requirements/docs.txt
+	@$(PYTHON) tools/bootstrap.py docs
 
 verify: .venv/.runtime-stamp
 	$(BIN)/verify all $(SPECS)

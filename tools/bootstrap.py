@@ -1,12 +1,13 @@
-"""Make ``.venv`` from the lock files: ``python tools/bootstrap.py runtime|dev``.
+"""Create ``.venv`` from the lock files: ``python tools/bootstrap.py runtime|dev|docs``.
 
-Needs nothing but Python's standard library, and does nothing when the environment already holds what the
-lock files name.  Installing the project itself never fetches a build tool: the pinned one is installed first.
+The script needs only Python's standard library.  It does nothing if the environment already matches the lock
+files.  Installing the project itself never fetches a build tool: the pinned one is installed first.
 """
 
 from __future__ import annotations
 
 import hashlib
+import shutil
 import subprocess
 import sys
 import venv
@@ -15,9 +16,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 VENV = ROOT / ".venv"
 SOURCES = ("verifier", "encodings", "obligations")
+RUNTIME = ("requirements/build.txt", "requirements/runtime.txt")
 GROUPS = {
-    "runtime": ("requirements/build.txt", "requirements/runtime.txt"),
-    "dev": ("requirements/build.txt", "requirements/runtime.txt", "requirements/dev.txt"),
+    "runtime": RUNTIME,
+    "dev": (*RUNTIME, "requirements/dev.txt"),
+    "docs": (*RUNTIME, "requirements/docs.txt"),
 }
 
 
@@ -41,6 +44,16 @@ def run(*arguments: str) -> None:
         sys.exit(code)
 
 
+def install(*arguments: str) -> None:
+    """Run ``pip install``.  Try uv first if the environment has it: it takes seconds instead of a minute."""
+    if uv := shutil.which("uv", path=interpreter().parent):
+        command = [uv, "--quiet", "pip", "install", "--python", str(interpreter()), *arguments]
+        if subprocess.run(command, cwd=ROOT, check=False).returncode == 0:
+            return
+        print("uv failed; trying pip", flush=True)  # uv does not read pip's settings, such as a mirror
+    run("-m", "pip", "install", "--quiet", "--disable-pip-version-check", *arguments)
+
+
 def works() -> bool:
     """Whether ``.venv`` holds a Python that runs and has pip (a moved or half-made one does not)."""
     if not interpreter().exists():
@@ -61,19 +74,10 @@ def main(group: str) -> None:
     if not works():
         print(f"making {VENV.name} with Python {sys.version.split()[0]}", flush=True)
         venv.create(VENV, with_pip=True, clear=VENV.exists())
-    locks = [part for name in GROUPS[group] for part in ("-r", name)]
-    run("-m", "pip", "install", "--quiet", "--disable-pip-version-check", *locks)
-    run(
-        "-m",
-        "pip",
-        "install",
-        "--quiet",
-        "--disable-pip-version-check",
-        "--no-deps",
-        "--no-build-isolation",
-        "--editable",
-        ".",
-    )
+    if group == "dev":
+        install("--constraint", "requirements/dev.txt", "uv")
+    install(*(part for name in GROUPS[group] for part in ("-r", name)))
+    install("--no-deps", "--no-build-isolation", "--editable", ".")
     run("-m", "compileall", "-q", *SOURCES)  # else each process does it, where Python may not write bytecode
     if group == "dev":
         run("tools/schemas.py")
@@ -82,5 +86,5 @@ def main(group: str) -> None:
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in GROUPS:
-        sys.exit("usage: python tools/bootstrap.py runtime|dev")
+        sys.exit("usage: python tools/bootstrap.py runtime|dev|docs")
     main(sys.argv[1])
