@@ -20,7 +20,7 @@ PYTHON ?= $(eval PYTHON := $(shell for p in $(CANDIDATES); do \
 unexport PYTHONDONTWRITEBYTECODE
 
 LOCK := requirements/build.txt requirements/runtime.txt pyproject.toml tools/bootstrap.py
-PYTEST_ARGS ?= -q -n auto --dist worksteal
+PYTEST_ARGS ?= -q -n logical --dist worksteal
 SPECS ?=
 
 .DEFAULT_GOAL := help
@@ -66,10 +66,10 @@ test-drills: .venv/.dev-stamp
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
 test-ci: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20 -m "not drill"
+	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m "not drill"
 
 test-all: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20
+	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20
 
 lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs

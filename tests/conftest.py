@@ -15,8 +15,6 @@ from multiprocessing import forkserver
 from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
-# Thousands of workers each fill a new context of Z3.  Huge pages halve their page faults.
-os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
 
 import preloaded
 import pytest
@@ -43,12 +41,6 @@ settings.load_profile("no clock")
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--write-golden", action="store_true", help="rewrite the expected texts in tests/golden")
     parser.addoption("--full-budget", action="store_true", help="run the soundness suite under full budgets")
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_auto_num_workers() -> int:
-    """One process more than there are cores: tests of servers and workers wait for a quarter of the time."""
-    return (os.cpu_count() or 1) + 1
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
