@@ -20,7 +20,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -218,11 +218,16 @@ def asked_before() -> SqliteCache | None:
     return SqliteCache(Path(folder).absolute()) if folder else None
 
 
+@lru_cache(maxsize=4096)
+def outcome(text: str, solver: str) -> Outcome:
+    """Hypothesis makes most modules by changing a part of an earlier one, so most queries recur."""
+    return answer(text, solver, BUDGET, asked_before())
+
+
 def proving(obligation: Obligation, solver: str = "z3") -> list[str]:
     """The strategies that prove the obligation."""
     if prove_trivial(obligation):
         return ["trivial"]
-    known: dict[str, Outcome] = {}
     found: list[str] = []
     for strategy in STRATEGIES:
         try:
@@ -231,10 +236,9 @@ def proving(obligation: Obligation, solver: str = "z3") -> list[str]:
             continue
         answered: list[tuple[Query, Outcome]] = []
         for query in queries:
-            if query.text not in known:
-                known[query.text] = answer(query.text, solver, BUDGET, asked_before())
-            answered.append((query, known[query.text]))
-            if known[query.text].answer is not Answer.UNSAT:
+            said = outcome(query.text, solver)
+            answered.append((query, said))
+            if said.answer is not Answer.UNSAT:
                 break
         if len(answered) == len(queries) and prove(answered, ""):
             found.append(strategy)

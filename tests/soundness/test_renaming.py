@@ -10,7 +10,7 @@ Source: V. Le, M. Afshari and Z. Su, "Compiler validation via equivalence modulo
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import chain, count
@@ -183,8 +183,15 @@ def corpus(name: str) -> Iterator[Obligation]:
         yield from found[:: 1 + len(found) // PER_SPECIFICATION] if name == "specs" else found
 
 
+def check_horizon(hypotheses: Sequence[Term]) -> bool:
+    """Assert that names do not affect the instances within the horizon.  Return whether there are any."""
+    apart, alike = (normal(within_horizon([renamed(h, n) for h in hypotheses])) for n in (None, "x"))
+    assert apart == alike, hypotheses
+    return apart != normal(hypotheses)
+
+
 @pytest.mark.parametrize("name", CORPUS)
-def test_the_first_order_form_stays(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_first_order_form_and_its_instances_stay(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     differ = []
     for obligation in corpus(name):
         names = ("x", *generated_names(obligation, monkeypatch)[:3])
@@ -192,18 +199,14 @@ def test_the_first_order_form_stays(name: str, monkeypatch: pytest.MonkeyPatch) 
         variants |= {"definitions added": with_definitions(obligation), "inlined": inlined(obligation)}
         expected = first_order(changed(obligation, partial(renamed, first=None)))
         differ += [(obligation.id, how) for how, other in variants.items() if first_order(other) != expected]
+        given = prepare(obligation)
+        for sequent in split(given.hypotheses, given.goal, Splitting())[:1]:
+            check_horizon(sequent.hypotheses)
     assert differ == []
 
 
-def test_the_instances_within_the_horizon_stay() -> None:
+def test_the_instances_of_random_hypotheses_stay() -> None:
     made = Sequents(0)
     members = [builtin("\\in", ref(c), ref(s)) for c, s in ((C, S), (D, U))]
     drawn = [[*members[: n % 2 + 1], made.chain(Binder.FORALL, 2)] for n in range(2_000)]
-    given = (prepare(o) for name in CORPUS for o in corpus(name))
-    written = (s.hypotheses for p in given for s in split(p.hypotheses, p.goal, Splitting())[:1])
-    instantiated = 0
-    for hypotheses in chain(drawn, written):
-        apart, alike = (normal(within_horizon([renamed(h, n) for h in hypotheses])) for n in (None, "x"))
-        assert apart == alike, hypotheses
-        instantiated += apart != normal(hypotheses)
-    assert instantiated > 100
+    assert sum(map(check_horizon, drawn)) > 100

@@ -25,7 +25,6 @@ OPERATORS: dict[str, Callable[..., int]] = {
     "=": operator.eq,
     "<=": operator.le,
     "+": operator.add,
-    "ite": lambda test, a, b: a if test else b,
 }
 
 
@@ -73,6 +72,8 @@ def value(e: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -
             return quantified(e.bound, variables)
         case smt.APPLY:
             return meaning(e.name, e.sort, *args)
+        case smt.ITE:
+            return value(e.args[1] if next(args) else e.args[2], variables, meaning)
         case smt.AND:
             return all(args)
         case smt.OR:
