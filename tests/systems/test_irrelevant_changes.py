@@ -102,7 +102,7 @@ def test_the_whole_gallery_is_covered() -> None:
     assert {file.stem for file in protocols} == PROPERTIES.keys()  # the others add properties to a protocol
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 @pytest.mark.parametrize("change", CHANGES)
 @pytest.mark.parametrize(
     "name", [pytest.param(n, marks=() if n == "ShardedStore" else pytest.mark.drill) for n in PROPERTIES]

@@ -141,7 +141,7 @@ def test_a_counterexample_is_found_again(project: Path) -> None:
     assert timeless(warm.stdout) == timeless(cold.stdout)
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Path) -> None:
     text = MAIN.replace(WRONG, "").replace("BY DEF Half", "OBVIOUS")
     (project / "Main.tla").write_text(text, encoding="utf-8")
@@ -153,6 +153,7 @@ def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Pat
     assert timeless(changed.stdout) == timeless(fresh.stdout) != timeless(cold.stdout)
 
 
+@pytest.mark.slow
 def test_a_part_of_what_is_known(project: Path) -> None:
     all_proved(project)
     verify(project, "all")

@@ -61,6 +61,7 @@ def test_the_same_in_every_form(verify: Verify, tmp_path: Path) -> None:
     assert again.stdout.startswith("::error file=Main.tla") and said in again.stdout
 
 
+@pytest.mark.slow
 def test_a_check_takes_from_the_cache_what_it_does_not_prove(verify: Verify, tmp_path: Path) -> None:
     rest = "LEMMA Bad == 1 = 2 OBVIOUS\nTHEOREM T == {} BY L"
     text = f"---- MODULE M ----\nLEMMA L == {{}} OBVIOUS\n{rest}\n====\n"

@@ -56,6 +56,7 @@ def verify(loaded: str, tmp_path: Path) -> Verify:
     return run
 
 
+@pytest.mark.slow
 def test_the_same_answer_of_all_commands(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Grounds.tla").write_text(MODULE, encoding="utf-8")
     for words in (
@@ -120,6 +121,7 @@ def test_an_assumption_of_the_command_line(verify: Verify, tmp_path: Path) -> No
 FERMAT = "K \\in Nat /\\ \\E a, b, c \\in Nat : a > 0 /\\ b > 0 /\\ a * a * a + b * b * b = c * c * c"
 
 
+@pytest.mark.slow
 def test_assumptions_without_known_constants_get_a_note_but_pass(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Counts.tla").write_text(SYSTEM.replace("{}", FERMAT), encoding="utf-8")
     found = verify("infer", "Counts.tla", "-p", "TypeOK")

@@ -6,6 +6,8 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 INNER = """---- MODULE Inner ----
 EXTENDS Integers
 VARIABLES p, q
@@ -110,6 +112,7 @@ def run(loaded: str, folder: Path, name: str, text: str) -> dict[str, tuple[str,
     return {theorem: (verdict, why) for verdict, why, theorem in found}
 
 
+@pytest.mark.slow
 def test_what_an_action_says_nothing_of_is_reported(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Inner.tla").write_text(INNER, encoding="utf-8")
     found = run(loaded, tmp_path, "Forgot", MODULE)

@@ -105,6 +105,7 @@ def write(name: str, body: str, configuration: str | None = "SPECIFICATION Spec 
         Path(f"{name}.cfg").write_text(configuration, encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "code", "status"), [("TRUE", 0, "proved"), ("x < 99999", 11, "true in the first states")]
 )

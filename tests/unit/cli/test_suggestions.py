@@ -60,7 +60,12 @@ def test_every_suggestion_has_a_case() -> None:
     assert sorted(LEADS_ON) == sorted(suggestions.__all__)
 
 
-@pytest.mark.parametrize("name", LEADS_ON)
+LONG = {"explain_failure", "find_smaller_steps"}
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(n, marks=pytest.mark.drill) if n in LONG else n for n in LEADS_ON]
+)
 def test_a_suggested_command_leads_on(name: str, loaded: str, tmp_path: Path) -> None:
     text, command, suggested, expected = LEADS_ON[name]
     if text is not None:
@@ -94,6 +99,7 @@ THEOREM Init /\ [][Next]_x => []Inv
 """
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize(
     ("old", "new", "suggests"),
     [

@@ -70,6 +70,7 @@ Spec == Init /\\ [][Next]_x
 """
 
 
+@pytest.mark.slow
 def test_infer_replaces_only_what_it_wrote(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Ticks.tla").write_text(SYSTEM, encoding="utf-8")
     ask = ("infer", "Ticks.tla", "-p", "TypeOK", "--write")

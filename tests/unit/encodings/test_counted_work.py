@@ -50,6 +50,7 @@ def test_an_operator_on_sequences_of_what_may_be_none(obligation: Make, strategy
     assert encode(obligation(goal), strategy)
 
 
+@pytest.mark.slow
 def test_definitions_that_double_an_argument(obligation: Make) -> None:
     first = "D0(x) == x > 0"
     others = [f"D{i}(x) == D{i - 1}(x) /\\ D{i - 1}(x + 1)" for i in range(1, MANY)]
@@ -61,6 +62,7 @@ def test_definitions_that_double_an_argument(obligation: Make) -> None:
             encode(made, strategy)
 
 
+@pytest.mark.slow
 def test_a_tuple_applied_to_its_own_values(obligation: Make) -> None:
     made = obligation(f"THEOREM ASSUME NEW a PROVE {nested('<<2, 3, 1, 4>>[', 'a', ']')} = 0 OBVIOUS")
     plain = "THEOREM ASSUME NEW a PROVE a = a + 0 OBVIOUS"

@@ -33,7 +33,9 @@ def texts(found: Iterable[Obligation], strategy: str) -> dict[str, list[str]]:
     return out
 
 
-@pytest.mark.parametrize("strategy", ["typed-def", "typed-inl", "untyped"])
+@pytest.mark.parametrize(
+    "strategy", ["typed-def", *(pytest.param(s, marks=pytest.mark.drill) for s in ("typed-inl", "untyped"))]
+)
 def test_the_order_of_encoding_has_no_influence(strategy: str) -> None:
     paxos = obligations(SPECS / "paxos" / "PaxosHistVar.tla")
     bakery = obligations(SPECS / "bakery" / "BakeryDeconstructedAtomicProof.tla")[::6]

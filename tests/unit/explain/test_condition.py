@@ -151,6 +151,7 @@ def test_it_is_what_one_derives_by_hand(name: str, expected: set[str], cases: di
     assert condition.exact
 
 
+@pytest.mark.drill
 def test_the_disjunct_of_the_counterexample_is_the_case(cases: dict[str, Obligation]) -> None:
     # count' = count + 1 leads to 2 (count' = 0 is harmless); that it leads to 4 is another conjunct's case
     condition = condition_of(cases["Skipping"])

@@ -74,6 +74,7 @@ def test_several_missing_citations_are_found_together(tmp_path: Path) -> None:
     assert (found.facts, {*found.definitions}) == (("MaxPos",), {"Inv", "Step", "Put"})
 
 
+@pytest.mark.slow
 def test_nothing_helps_what_is_false(stock: dict[str, Obligation]) -> None:
     assert missing_citations(stock["False"], proved) is None
 
@@ -104,6 +105,7 @@ def test_explain_reports_the_unproved_steps(
     assert json.loads(trace.read_text(encoding="utf-8"))["vars"] == ["n"]
 
 
+@pytest.mark.slow
 def test_the_command_s_json(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     code = verify(["explain", f"{path}", "-k", "Lacks or Unsure", "--budget", "0.2", "--json"])
     document = json.loads(capsys.readouterr().out)

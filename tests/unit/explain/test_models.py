@@ -165,6 +165,7 @@ def test_what_the_goal_quantifies_is_reported(large: Mapping[str, Obligation]) -
         assert f"at {said}" in "\n".join(reading_lines(read_counterexample(large[name], found)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", names(TRUE))
 def test_a_model_that_the_evaluator_rejects_is_none(holds: Mapping[str, Obligation], name: str) -> None:
     assert find_counterexample(holds[name]) is None

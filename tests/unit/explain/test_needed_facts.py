@@ -97,7 +97,7 @@ def yes(obligations: Sequence[Obligation]) -> list[bool]:
     return [True for _ in obligations]
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_what_suffices_is_found(program: Program) -> None:
     (found,) = needed_citations(program.main, program, {"Stock!Step"}, proved, proved)
     assert [found.node.defs[i].path[0].name for i in found.defs] == ["Inv", "Next", "Put", "Get"]  # type: ignore[union-attr]
@@ -148,6 +148,7 @@ def test_every_choice_of_citations_reads_as_meant(program: Program, tmp_path: Pa
         assert [u.node for u in again.main.theorems] == [u.node for u in wanted.theorems]
 
 
+@pytest.mark.slow
 def test_the_command_writes_what_suffices_and_nothing_else(
     path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -186,6 +186,7 @@ def test_numbers_that_tlc_cannot_read_are_reported(tmp_path: Path) -> None:
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/paxos.toml").read_text(encoding="utf-8"))["mutant"]
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize("mutant", ["phase2b-no-guard", "last-voted-any", "quorums-disjoint"])
 def test_paxos(mutant: str, tmp_path: Path) -> None:
     spec = ROOT / "specs" / "paxos" / "PaxosHistVarAuto.tla"

@@ -166,6 +166,7 @@ def test_paxos_without_its_promise(find: Find) -> None:
     assert [a.name for a in traced(found).actions].count("Phase2b") == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "cfg", "states"),
     [(LEASE.replace("GUARD", ""), "", 5), (STEPS, "CONSTANTS N = 20 Step <- Far", 4)],

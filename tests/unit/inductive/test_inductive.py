@@ -155,6 +155,7 @@ def test_a_conjunct_that_rests_on_a_false_one_is_marked_too(capsys: Capture) -> 
     assert traces["Lemma1_2"]["itf"]["states"][-1]["y"] == {"#bigint": "1"}
 
 
+@pytest.mark.drill
 def test_only_the_cells_that_depend_on_a_change_are_asked_again(capsys: Capture) -> None:
     words = ("Counters.tla", *NATURAL, "--invariant", "Inv")
     first = asked(capsys, *words)
@@ -275,7 +276,7 @@ def test_missing_types_are_named_and_the_next_step_adds_them(capsys: Capture) ->
     assert asked(capsys, *shlex.split(found["next"][0]["command"])[2:])["exit"] == 0
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_a_fold_of_unchanged_values_is_unchanged(capsys: Capture) -> None:
     edit("Counters.tla", "Top ==", "RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)\nTop ==")
     found = asked(capsys, "Counters.tla", "--invariant", "TypeOK", "--lemma", "Sum(z) = 0", "--budget", "0.1")

@@ -59,14 +59,14 @@ def replace_in(file: str, old: str, new: str) -> None:
     ("module", "name", "needed"),
     [
         ("Relay", "TypeOK", "q = <<>>"),
-        ("Lookup", "TypeOK", '"blank"'),
-        ("Shelf", "StillThere", "mark"),
+        pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.drill),
+        pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.drill),
         ("Calls", "Alone", 'stack[p][1].pc = "work"'),
-        ("Plain2", "Right", "defaultInitValue"),
+        pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.drill),
         ("Boxes", "Rest", "0 < Size"),
         ("Newest", "TypeOK", "CHOOSE"),
         ("Turnstile", "NeverStuck", "Proc # {}"),
-        ("Pool", "NotOvercommitted", "Used(Tenants) = Pages"),
+        pytest.param("Pool", "NotOvercommitted", "Used(Tenants) = Pages", marks=pytest.mark.drill),
         pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.drill),
         ("Unrelated", "Alone", "busy"),
     ],
@@ -166,13 +166,12 @@ def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixtur
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize(
     ("model", "invariants"),
     [
         ("pool/ConnPool", "TypeOK WithinLimit NoSharing NoLeak"),
-        pytest.param(
-            "lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique", marks=pytest.mark.drill
-        ),
+        ("lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique"),
     ],
 )
 def test_invariants_that_are_proved_alone_are_proved_together(

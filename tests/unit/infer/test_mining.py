@@ -135,7 +135,7 @@ def test_a_violation_with_larger_constants_is_reported_with_them(tmp_path: Path)
     assert isinstance(resets, int) and resets >= 6
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_the_proof_does_not_depend_on_the_number_of_jobs(tmp_path: Path) -> None:
     text, constants, _ = MODELS["votes"]
     one, two = (answer(tmp_path, text, constants, jobs=jobs).attempt for jobs in (1, 2))

@@ -121,16 +121,16 @@ def test_a_named_property_needs_no_configuration(
         ("Switch", "Slow", "false", []),
         ("Seats", "Few", "proved", []),
         ("Token", "Known", "proved", ["Inv"]),
-        ("Gossip", "ByFriends", "proved", None),
-        ("Pipes", "ByPipe", "proved", None),
+        pytest.param("Gossip", "ByFriends", "proved", None, marks=pytest.mark.drill),
+        pytest.param("Pipes", "ByPipe", "proved", None, marks=pytest.mark.drill),
         ("Swing", "High", "proved", None),
         ("Gear", "Small", "proved", None),
         ("Hoist", "Above", "proved", []),
         ("Post", "OneKey", "proved", None),
-        ("Ballots", "Everybody", "proved", None),
-        ("Marks", "Counted", "proved", ["SoFar"]),
+        pytest.param("Ballots", "Everybody", "proved", None, marks=pytest.mark.drill),
+        pytest.param("Marks", "Counted", "proved", ["SoFar"], marks=pytest.mark.drill),
         ("Echo", "Silent", "proved", None),
-        ("Errand", "Signed", "proved", []),
+        pytest.param("Errand", "Signed", "proved", [], marks=pytest.mark.drill),
         ("Lamp", "OnOrOff", "proved", []),
         ("Clock", "Shown", "proved", []),
         ("Visits", "Counted", "proved", []),
@@ -293,6 +293,7 @@ def test_what_the_configuration_chooses_is_assumed_if_the_property_needs_it(
     assert {"name": "Switch.cfg", "formula": "Careful = TRUE"} in found["assumptions"]
 
 
+@pytest.mark.drill
 def test_a_variable_without_a_type(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """No set that can be written down has all values of tower; the proof needs none."""
     text = """---- MODULE Tower ----
@@ -329,7 +330,7 @@ def test_a_configuration_that_lacks_a_constant(folder: Path, capsys: pytest.Capt
     text = PAIRS.replace("VARIABLES", "CONSTANT Unused VARIABLES")
     (folder / "Pairs.tla").write_text(text, encoding="utf-8")
     (folder / "Pairs.cfg").write_text("SPECIFICATION Spec INVARIANT NobodyAlone", encoding="utf-8")
-    assert run(["infer", "Pairs.tla", "--verbose", "--jobs", "1", "--max-states", "500"]) == 11
+    assert run(["infer", "Pairs.tla", "-v", "--jobs", "1", "--max-states", "500", "--budget", "0.02"]) == 11
     said = " ".join(capsys.readouterr().out.split())
     assert "NobodyAlone is true in the first 500 states of a small instance" in said
     assert "was not explored: the constant Unused has no value" in said

@@ -16,7 +16,14 @@ ROWS = [
     [part.strip() for part in line.split("|")]
     for line in (MODELS / "answers.txt").read_text(encoding="utf-8").splitlines()[1:]
 ]
-LONG = {"work/Upload", "work/JobQueue", "constants/Sums"}
+LONG = {
+    "work/Upload",
+    "work/JobQueue",
+    "constants/Sums",
+    "constants/FloodF",
+    "constants/Reuse2",
+    "constants/Tally",
+}
 CASES = [pytest.param(*row, id=row[0], marks=[pytest.mark.drill] if row[0] in LONG else []) for row in ROWS]
 
 

@@ -123,6 +123,7 @@ async def test_an_assistant_finishes_a_proof(installed, project) -> None:
         assert (audited["exit"], audited["theorems"][0]["verdict"]) == (0, "proved")
 
 
+@pytest.mark.slow
 async def test_nothing_outside_the_folders_is_read(installed, project) -> None:
     outside, library = project.parent, project.parent / "library"
     library.mkdir()
@@ -193,6 +194,7 @@ async def test_a_time_limit_gives_a_partial_result(installed, endless) -> None:
         assert document["not_checked"] == [{"id": "Hard!Fermat/goal", "reason": "interrupted"}]
 
 
+@pytest.mark.slow
 async def test_a_cancellation_ends_the_solvers(installed, endless) -> None:
     def is_running(process: psutil.Process) -> bool:
         try:

@@ -97,7 +97,7 @@ def test_a_comment_above_an_assertion_changes_no_meaning(folder: Folder) -> None
     assert folder.verify("ledger check") == 13
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_the_proof_for_a_toolbox_model_extends_the_specification(folder: Folder) -> None:
     folder.module(
         "Pair",

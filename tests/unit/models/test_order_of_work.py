@@ -31,6 +31,7 @@ def test_a_hint_that_types_every_variable_keeps_the_proof_readable(folder) -> No
     assert folder.verify("all") == 0
 
 
+@pytest.mark.slow
 def test_an_early_proof_does_not_hide_an_error_among_large_states(folder) -> None:
     body = r"""VARIABLES n, log
 Init == n = 1 /\ log = <<>>

@@ -18,8 +18,8 @@ from tlaverify.solvers.schedule.options import Options
 Folder = Any
 
 SEEDS = [
-    *range(8),
-    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(8, 32)),
+    *range(3),
+    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 32)),
     *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(32, 200)),
 ]
 PASSED = (Status.TRUE_IN_ALL, Status.WITHIN_CONSTRAINT)

@@ -247,7 +247,13 @@ THEOREM EveryThough == Moving /\ (\E p \in Pad : WF_at(Move(p))) => \A p \in Pad
 
 @pytest.mark.parametrize(
     ("name", "true"),
-    [("Flies", True), ("FliesThough", False), ("Every", True), ("Leads", True), ("EveryThough", False)],
+    [
+        ("Flies", True),
+        ("FliesThough", False),
+        ("Every", True),
+        pytest.param("Leads", True, marks=pytest.mark.drill),
+        ("EveryThough", False),
+    ],
 )
 def test_fair_steps_lead_on_in_stages(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Rocket.tla"

@@ -171,6 +171,7 @@ def prove(module: str, name: str, folder: Path) -> FoundProof:
     return proof
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize(
     ("module", "name"),
     [
@@ -279,6 +280,7 @@ def test_the_false_twins_of_these_rankings_are_violated(ask: Ask, model: str, ol
     assert ask(f"{model}.tla")["Progress"]["status"] == "violated"
 
 
+@pytest.mark.drill
 def test_the_named_cases_of_an_action_get_rows_of_their_own(ask: Ask) -> None:
     change("Minutes.tla", "Next ==", "Old ==")
     cases = "Count == minute < N /\\ Old\nCarry == minute = N /\\ Old\n"

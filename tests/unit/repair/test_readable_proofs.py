@@ -38,7 +38,7 @@ CHECK_DEADLOCK FALSE
 """
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_the_proof_of_a_model_is_tidy_and_portable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     Path("Jobs.tla").write_text(SPEC, encoding="utf-8")
@@ -75,7 +75,7 @@ Counts == x = Cardinality(taken)
 """
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_a_step_that_counts_cites_lemmas_about_elements(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -118,6 +118,7 @@ def test_the_same_verdicts_and_cache_rules(
     assert all(a.cached for a in warm.results[0].attempts if a.outcome is not None)
 
 
+@pytest.mark.drill
 def test_a_worker_is_killed_midway(cluster: Cluster, obligation: Make, options: Settings) -> None:
     first, _ = cluster.worker("--no-nanny"), cluster.worker("--no-nanny")
     goals = [TRUE if n % 3 else OPEN for n in range(24)]

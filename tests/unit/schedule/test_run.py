@@ -94,6 +94,7 @@ def test_a_budget_holds_for_what_is_written_too(obligation: Make, options: Setti
     ]
 
 
+@pytest.mark.slow
 def test_the_same_verdicts_whatever_the_workers(obligation: Make, options: Settings, diverges: str) -> None:
     goals = [diverges, "smt: (assert false)", "only alpha: (assert true)", diverges, "none"] * 3
     obligations = [obligation(goal, f"o{n}") for n, goal in enumerate(goals)]
@@ -109,6 +110,7 @@ def test_the_same_verdicts_whatever_the_workers(obligation: Make, options: Setti
     assert [essence(r) for r in one.results] == [essence(r) for r in three.results]
 
 
+@pytest.mark.drill
 @pytest.mark.usefixtures("real_freezing")
 def test_the_obligations_are_not_looked_through_for_garbage(obligation: Make, options: Settings) -> None:
     """They stay alive all through the run; to look through them would cost the more the more there are."""

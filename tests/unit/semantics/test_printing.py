@@ -192,6 +192,7 @@ def formulas(draw: st.DrawFn, depth: int = 3) -> Term:
             return Bind(binder, (Bound(NAMES[0], None),), sub())
 
 
+@pytest.mark.slow
 @settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck))
 @given(some=st.lists(terms() | formulas(), min_size=20, max_size=20), width=st.sampled_from([20, 40, 200]))
 def test_printed_terms_read_back(

@@ -19,9 +19,9 @@ def gauge() -> str:
 
 
 @pytest.fixture
-def command(loaded: str) -> str:
-    """What serves an editor.  Tests that look at its processes take the installed command instead."""
-    return loaded
+def command(request: pytest.FixtureRequest, loaded: str) -> str:
+    """The server's command.  Tests that look at its processes must use the fixture ``installed``."""
+    return request.getfixturevalue("installed") if "installed" in request.fixturenames else loaded
 
 
 @pytest.fixture

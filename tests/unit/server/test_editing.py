@@ -35,12 +35,6 @@ def settled(marks: dict[int, str]) -> bool:
     return not {"progress", "pending"} & set(marks.values())
 
 
-@pytest.fixture
-def command(installed: str) -> str:
-    """Its processes are looked at."""
-    return installed
-
-
 def children(process: int) -> list[str]:
     """The processes that a process has started (Linux)."""
     while True:
@@ -60,6 +54,7 @@ def gone(pid: str) -> bool:
     return bool(select.select([process], [], [], 60)[0])
 
 
+@pytest.mark.usefixtures("installed")
 def test_a_session_as_the_extension_of_vscode_holds_it(start: Edit, gauge: str, tmp_path: Path) -> None:
     editor = start()
     uri = (tmp_path / "Gauge.tla").as_uri()
@@ -182,6 +177,7 @@ def test_a_theorem_without_a_name_keeps_its_verdicts_on_another_line(edit: Edit,
     assert editor.marks(uri, settled) == {4: "proved", 5: "proved", 7: "proved", 9: "failed"}
 
 
+@pytest.mark.usefixtures("installed")
 def test_what_was_proved_stands_there_on_opening_without_a_solver(
     edit: Edit, loaded: str, gauge: str, tmp_path: Path
 ) -> None:
@@ -196,6 +192,7 @@ def test_what_was_proved_stands_there_on_opening_without_a_solver(
     assert not children(editor.process.pid)
 
 
+@pytest.mark.usefixtures("installed")
 def test_it_goes_when_it_is_told_to_and_when_the_editor_dies(edit: Edit, gauge: str, tmp_path: Path) -> None:
     def die(editor: Editor) -> int:
         assert editor.process.stdin is not None

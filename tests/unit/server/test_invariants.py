@@ -34,12 +34,6 @@ LEMMA Kept == TypeOK /\ Safe /\ [Next]_vars => Safe'
 """
 
 
-@pytest.fixture
-def command(installed: str) -> str:
-    """Its processes are looked at."""
-    return installed
-
-
 def begin(editor: Editor, uri: str, line: int, title: str) -> None:
     """Take what the light bulb offers."""
     offered = actions(editor, uri, line)[f"Find an inductive invariant that {title}"]
@@ -67,6 +61,7 @@ def test_a_theorem_without_a_proof_gets_one(edit: Edit, tmp_path: Path) -> None:
     assert "pending" not in {marks[n] for n in marks if n <= line}
 
 
+@pytest.mark.drill
 def test_a_search_can_be_stopped_and_the_view_names_the_lemma_that_it_finds(
     edit: Edit, tmp_path: Path
 ) -> None:
@@ -130,6 +125,7 @@ def shown_page(editor: Editor) -> str:
     return Path(opened["params"]["uri"].removeprefix("file://")).read_text(encoding="utf-8")
 
 
+@pytest.mark.usefixtures("installed")
 def test_no_search_outlives_the_editor(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     uri = editor.open(tmp_path / "Lock.tla", LOCK)
@@ -140,6 +136,7 @@ def test_no_search_outlives_the_editor(edit: Edit, tmp_path: Path) -> None:
     assert all(gone(pid) for pid in searching)
 
 
+@pytest.mark.drill
 def test_a_definition_offers_its_table_of_conjuncts_and_actions(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     uri = editor.open(tmp_path / "Lock.tla", LOCK)

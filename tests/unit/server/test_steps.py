@@ -57,9 +57,24 @@ def taken(editor: Editor, uri: str, line: int, title: str) -> str:
     ("line", "title", "parts"),
     [
         (12, "Prove each conjunct of the goal by itself", ["<2>1. Low", "<2>2. High", "<2> QED"]),
-        (13, "Assume what the goal assumes", ["SUFFICES ASSUME  NEW n \\in Nat", "PROVE   6 < n + a"]),
-        (17, "Use Either: a case for each disjunct", ["<2>1. CASE b = 1", "<2>2. CASE b = 2"]),
-        (18, "Prove a = 7, assuming the rest of the goal is false", ["SUFFICES ASSUME  a # 8", "PROVE "]),
+        pytest.param(
+            13,
+            "Assume what the goal assumes",
+            ["SUFFICES ASSUME  NEW n \\in Nat", "PROVE   6 < n + a"],
+            marks=pytest.mark.drill,
+        ),
+        pytest.param(
+            17,
+            "Use Either: a case for each disjunct",
+            ["<2>1. CASE b = 1", "<2>2. CASE b = 2"],
+            marks=pytest.mark.drill,
+        ),
+        pytest.param(
+            18,
+            "Prove a = 7, assuming the rest of the goal is false",
+            ["SUFFICES ASSUME  a # 8", "PROVE "],
+            marks=pytest.mark.drill,
+        ),
         (12, "Find a proof of this step", ["BY Big DEF "]),
     ],
 )

@@ -128,6 +128,7 @@ def utf16_edited(text: str, edits: list[dict[str, Any]]) -> str:
     return units.decode("utf-16-le")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.drill) for n in range(1, 6))])
 def test_nothing_that_is_typed_is_lost(loaded: str, tmp_path: Path, seed: int) -> None:
     typist, chance = Typist([loaded, "lsp"], tmp_path), random.Random(seed)

@@ -103,6 +103,7 @@ def test_renaming_is_one_to_one_and_touches_only_what_the_text_introduces(text: 
     assert changed >= {"U", '"2 a; (b"', "b", "p", "q'", "f", "in!", "u"}
 
 
+@pytest.mark.slow
 @given(TEXTS, NUMBER)
 @settings(deadline=None)
 def test_a_solver_answers_mutants_alike(text: str, number: int) -> None:

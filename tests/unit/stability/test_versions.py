@@ -49,6 +49,7 @@ def test_a_version_is_installed_once_and_stays_apart(tmp_path: Path) -> None:
     assert len(list((tmp_path / "solvers").iterdir())) == 1
 
 
+@pytest.mark.drill
 @pytest.mark.usefixtures("offline")
 def test_what_cannot_be_had_is_said_and_leaves_nothing(tmp_path: Path) -> None:
     with pytest.raises(VersionProblem, match=r"pip cannot install z3-solver 4\.0: No matching distribution"):
