@@ -23,6 +23,8 @@ LOCK := requirements/build.txt requirements/runtime.txt pyproject.toml tools/boo
 PYTEST_ARGS ?= -q -n logical --dist worksteal
 SPECS ?=
 
+# All stamps install into one environment.
+.NOTPARALLEL:
 .DEFAULT_GOAL := help
 .PHONY: help verify test test-drills test-ci test-all lint docs bench infer-bench drills corpus find-again soundness differential random-proofs drill-missing lock release-check clean
 

@@ -48,9 +48,9 @@ def install(*arguments: str) -> None:
     """Run ``pip install``.  Try uv first if the environment has it: it takes seconds instead of a minute."""
     if uv := shutil.which("uv", path=interpreter().parent):
         command = [uv, "--quiet", "pip", "install", "--python", str(interpreter()), *arguments]
-        if subprocess.run(command, cwd=ROOT, check=False).returncode == 0:
+        # uv does not read pip's settings, such as a mirror.  If pip fails too, it reports the reason.
+        if subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode == 0:
             return
-        print("uv failed; trying pip", flush=True)  # uv does not read pip's settings, such as a mirror
     run("-m", "pip", "install", "--quiet", "--disable-pip-version-check", *arguments)
 
 
