@@ -55,7 +55,7 @@ def command() -> str:
     """A ``verify`` that starts at once, until this process ends."""
     installed = shutil.which("verify", path=sysconfig.get_path("scripts"))
     assert installed is not None, "verify is not installed here: pip install -e ."
-    if sys.platform != "linux":
+    if not hasattr(os, "pidfd_open"):  # only Linux has it, and conda-forge builds Python without it
         return installed
     folder = Path(tempfile.mkdtemp(prefix="verify-"))
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
