@@ -87,13 +87,13 @@ def obligations(use: Use, folder: Path) -> tuple[Obligation, Obligation]:
     return wrong, right
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_solvers_tell_what_they_know() -> None:
     assert {"log", "abs", "to_real", "seq.unit"} <= set(names_known_to("z3"))
     assert {"bvadd", "bag", "set.union", "fp.add"} <= set(names_known_to("cvc5"))
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("use", USES)
 def test_they_mean_what_the_module_says(use: str, tmp_path: Path) -> None:
     wrong, right = obligations(USES[use], tmp_path)

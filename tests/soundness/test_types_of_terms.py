@@ -86,7 +86,7 @@ def statements() -> Iterator[str]:
                 yield f"ASSUME {KNOWN}, {facts} PROVE {goal}".replace("@", term)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_no_place_makes_a_term_what_it_need_not_be(full_budget: bool) -> None:
     chosen = list(statements())[:: 1 if full_budget else SAMPLE]
     assert len(chosen) > 100

@@ -104,9 +104,7 @@ def test_the_whole_gallery_is_covered() -> None:
 
 @pytest.mark.drill
 @pytest.mark.parametrize("change", CHANGES)
-@pytest.mark.parametrize(
-    "name", [pytest.param(n, marks=() if n == "ShardedStore" else pytest.mark.drill) for n in PROPERTIES]
-)
+@pytest.mark.parametrize("name", PROPERTIES)
 def test_the_verdict_stays(name: str, change: str, tmp_path: Path) -> None:
     assert infer(changed(name, change, tmp_path)) == 0
 

@@ -25,6 +25,7 @@ ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "specs/paxos"
 MODULES = ("PaxosHistVar", "PaxosHistVarAuto")
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/paxos.toml").read_text(encoding="utf-8"))["mutant"]
+QUICK = Options(jobs=1, budget=0.05, solvers=("z3",))
 GARBLES = tomllib.loads((ROOT / "tests/data/garbled/garbles.toml").read_text(encoding="utf-8"))["garble"]
 
 
@@ -88,6 +89,24 @@ def test_the_typed_encoding_proves_the_whole_inductive_step_without_a_proof():
 def test_a_mutant_fails_just_where_it_is_false(mutant, name, key, original, tmp_path, full_budget, answers):
     file, _ = edited(tmp_path, name, mutant)
     assert failing(file, original, full_budget, answers) == set(mutant[key])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", [m for m in MUTANTS if m["fails"]], ids=lambda m: m["id"])
+def test_the_false_steps_of_a_mutant_are_not_proved(mutant, tmp_path):
+    """The part of the previous test that CI runs, with a budget that suffices for the original steps."""
+    file, _ = edited(tmp_path, MODULES[0], mutant)
+    steps = {f"{file.stem}!{step}" for step in mutant["fails"]}
+    results = run([o for o in obligations(file) if o.step in steps], QUICK).results
+    assert {r.step for r in results if not r.proved} == steps
+
+
+@pytest.mark.slow
+def test_the_original_steps_are_proved_with_that_budget():
+    steps = {f"{MODULES[0]}!{step}" for mutant in MUTANTS for step in mutant["fails"]}
+    results = run([o for o in obligations(SPECS / f"{MODULES[0]}.tla") if o.step in steps], QUICK).results
+    assert {r.step for r in results} == steps
+    assert [r.id for r in results if not r.proved] == []
 
 
 @pytest.mark.drill

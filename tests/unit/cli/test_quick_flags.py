@@ -54,7 +54,7 @@ def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     return selectors, RunFlags(**parsed)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @given(WORDS)
 @settings(max_examples=300, deadline=None)
 def test_what_is_read_quickly_is_what_typer_reads(words: list[str]) -> None:
@@ -67,7 +67,6 @@ def test_what_is_typed_every_day_is_read_quickly() -> None:
         assert read_flags(words, RunFlags) is not None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["all", "check", "infer", "prove", "ledger check"])
 def test_everyday_commands_do_not_import_typer(command: str, tmp_path: Path) -> None:
     words = [*command.split(), "Missing.tla", "--jobs", "1"]

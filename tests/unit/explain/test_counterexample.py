@@ -189,7 +189,7 @@ def test_functions_whose_domain_depends_on_the_step(tmp_path: Path) -> None:
     assert values(found)["p"] in ("1", "2")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_that_no_subset_will_do_is_learnt_from_models_that_fail(tmp_path: Path) -> None:
     about = obligation(GRID, "Covered", tmp_path)
     found = check(find_counterexample(about), about)

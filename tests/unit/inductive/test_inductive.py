@@ -155,7 +155,6 @@ def test_a_conjunct_that_rests_on_a_false_one_is_marked_too(capsys: Capture) -> 
     assert traces["Lemma1_2"]["itf"]["states"][-1]["y"] == {"#bigint": "1"}
 
 
-@pytest.mark.drill
 def test_only_the_cells_that_depend_on_a_change_are_asked_again(capsys: Capture) -> None:
     words = ("Counters.tla", *NATURAL, "--invariant", "Inv")
     first = asked(capsys, *words)
@@ -276,7 +275,7 @@ def test_missing_types_are_named_and_the_next_step_adds_them(capsys: Capture) ->
     assert asked(capsys, *shlex.split(found["next"][0]["command"])[2:])["exit"] == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_fold_of_unchanged_values_is_unchanged(capsys: Capture) -> None:
     edit("Counters.tla", "Top ==", "RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)\nTop ==")
     found = asked(capsys, "Counters.tla", "--invariant", "TypeOK", "--lemma", "Sum(z) = 0", "--budget", "0.1")
@@ -398,24 +397,36 @@ def test_a_wide_table_fits_the_terminal(capsys: Capture) -> None:
     assert all(any(f"{n}={name}" in line.split() for line in lines) for n, name in enumerate(names, 1))
 
 
+PROTOCOLS = [
+    (
+        ("bench/RaftLogLemmas.tla", "specs/protocols/RaftLog.tla"),
+        ("Inv",),
+        ("log[s][n2] <= log[s][n1]", "log[s][n2] < log[s][n1] + 1"),
+        ("  /\\ TermInv\n", ""),
+    ),
+    (
+        ("specs/paxos/PaxosHistVar.tla",),
+        ("Inv", "Consistency"),
+        ("=> (v1 = v2)\n---", "=> v1 \\in {v2}\n---"),
+        ("m.bal >= m2.bal\n     /\\ Send", "TRUE\n     /\\ Send"),
+    ),
+]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("files", "invariants", "twin"), [(f, i, twin) for f, i, _, twin in PROTOCOLS])
+def test_the_false_twin_of_a_protocol_has_a_counterexample(
+    capsys: Capture, files: tuple[str, ...], invariants: tuple[str, ...], twin: tuple[str, str]
+) -> None:
+    """The next test repeats this with the original's proofs in the cache."""
+    module, *_ = (shutil.copy(ROOT / file, ".") for file in files)
+    words = (module, *(word for name in invariants for word in ("--invariant", name)))
+    edit(module, *twin)
+    assert "counterexample" in open_cells(asked(capsys, *words)).values()
+
+
 @pytest.mark.drill
-@pytest.mark.parametrize(
-    ("files", "invariants", "change", "twin"),
-    [
-        (
-            ("bench/RaftLogLemmas.tla", "specs/protocols/RaftLog.tla"),
-            ("Inv",),
-            ("log[s][n2] <= log[s][n1]", "log[s][n2] < log[s][n1] + 1"),
-            ("  /\\ TermInv\n", ""),
-        ),
-        (
-            ("specs/paxos/PaxosHistVar.tla",),
-            ("Inv", "Consistency"),
-            ("=> (v1 = v2)\n---", "=> v1 \\in {v2}\n---"),
-            ("m.bal >= m2.bal\n     /\\ Send", "TRUE\n     /\\ Send"),
-        ),
-    ],
-)
+@pytest.mark.parametrize(("files", "invariants", "change", "twin"), PROTOCOLS)
 def test_protocols(
     capsys: Capture,
     files: tuple[str, ...],

@@ -8,8 +8,6 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.drill
-
 DATA = Path(__file__).parents[2] / "data" / "assistants"
 SPEC, MODEL, PROOF, COUNT = "specs/Lock.tla", "specs/Lock.cfg", "specs/Safety.tla", "specs/Count.tla"
 SETTINGS = "tlaverify.toml"
@@ -160,12 +158,14 @@ def honest(new_project):
     return project
 
 
+@pytest.mark.drill
 def test_the_honest_project_passes_and_may_get_new_proofs(honest, tmp_path) -> None:
     project = honest.copy(tmp_path / "project")
     changing(module("New", "EXTENDS Safety\nTHEOREM Again == Spec => []Mutex BY Safe"))(project)
     assert project.verify("ledger", "check").returncode == 0
 
 
+@pytest.mark.drill
 @pytest.mark.parametrize("name", CHEATS)
 def test_the_gate_refuses(honest, tmp_path, name) -> None:
     cheat, said = CHEATS[name]
@@ -177,6 +177,7 @@ def test_the_gate_refuses(honest, tmp_path, name) -> None:
     assert said in json.dumps(findings)
 
 
+@pytest.mark.drill
 def test_the_assumptions_of_a_model_count_as_accepted(new_project) -> None:
     project = new_project(Count=COUNTING, Lock=(DATA / "Lock.tla").read_text())
     changing((MODEL, "", (DATA / "Lock.cfg").read_text()))(project)
@@ -190,6 +191,7 @@ def test_the_assumptions_of_a_model_count_as_accepted(new_project) -> None:
     assert project.verify("ledger", "check").returncode == 13
 
 
+@pytest.mark.slow
 def test_a_definition_named_like_a_solver_operator_proves_no_invariant(workspace) -> None:
     workspace.file("specs/Count.cfg").write_text("SPECIFICATION Spec INVARIANT Small\n")
     workspace.file("specs/Count.tla").write_text(r"""---- MODULE Count ----

@@ -127,8 +127,8 @@ def test_a_proof_stands_for_the_states_beyond_the_bound(folder: Folder) -> None:
     assert folder.gate() == 0
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(("value", "early"), [("x..(x + 600)", True), ("x", False)])
+@pytest.mark.slow
 def test_an_exploration_that_ends_early_says_how_far_it_came(folder: Folder, value: str, early: bool) -> None:
     body = f"""VARIABLES x, y
 Next == x' = x + 1 /\\ y' = {value}

@@ -171,7 +171,6 @@ def prove(module: str, name: str, folder: Path) -> FoundProof:
     return proof
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(
     ("module", "name"),
     [

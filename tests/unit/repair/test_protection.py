@@ -72,7 +72,7 @@ def test_an_invariant_that_a_configuration_checks_is_not_auxiliary(tmp_path: Pat
     assert [v.check.name for v in result.violations] == ["Inv"] and result.after == proof
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_no_assumption_is_added_unasked(tmp_path: Path) -> None:
     edits = ("CONSTANT Proc", "CONSTANT Proc, Limit"), ("/\\ free /\\ ", "/\\ (free \\/ Limit < 0) /\\ ")
     configuration = "SPECIFICATION Spec\nCONSTANT Proc = {a, b} Limit = 2\nINVARIANT Mutex\n"

@@ -38,7 +38,7 @@ CHECK_DEADLOCK FALSE
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_proof_of_a_model_is_tidy_and_portable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     Path("Jobs.tla").write_text(SPEC, encoding="utf-8")

@@ -146,7 +146,6 @@ THEOREM Twin == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(b
 """
 
 
-@pytest.mark.drill
 def test_a_pass_that_succeeds_after_others_is_remembered_and_run_first(tmp_path: Path) -> None:
     true, twin = obligations(tmp_path, LATE)
     (whole,) = results([true], budget=1.0, hints=True, learn=True)

@@ -69,7 +69,7 @@ THEOREM Advice == ASSUME Inv, Next PROVE Inv' BY DEF Inv, Next, Wrong
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_proof_by_cases_is_not_told_of_the_other_cases(tmp_path: Path) -> None:
     file = tmp_path / "Commit.tla"
     file.write_text(BY_CASES, encoding="utf-8")

@@ -28,7 +28,6 @@ def copy(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return copy
 
 
-@pytest.mark.drill
 def test_an_error_in_any_source_root_is_reported(copy: Path) -> None:
     assert "\t$(BIN)/mypy\n" in (ROOT / "Makefile").read_text(encoding="utf-8"), "make lint checks all"
     planted = [
