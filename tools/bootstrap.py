@@ -51,6 +51,7 @@ def install(*arguments: str) -> None:
         # uv does not read pip's settings, such as a mirror.  If pip fails too, it reports the reason.
         if subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode == 0:
             return
+        print("installing with pip, because uv failed", flush=True)
     run("-m", "pip", "install", "--quiet", "--disable-pip-version-check", *arguments)
 
 

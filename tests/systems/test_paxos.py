@@ -15,7 +15,7 @@ import pytest
 
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.verdict import Proved
+from tlaverify.kernel.verdict import Proved, Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import REFUTER, Options
@@ -98,7 +98,7 @@ def test_the_false_steps_of_a_mutant_are_not_proved(mutant, tmp_path):
     file, _ = edited(tmp_path, MODULES[0], mutant)
     steps = {f"{file.stem}!{step}" for step in mutant["fails"]}
     results = run([o for o in obligations(file) if o.step in steps], QUICK).results
-    assert {r.step for r in results if not r.proved} == steps
+    assert {r.step for r in results if isinstance(r.verdict, Unknown)} == steps
 
 
 @pytest.mark.slow

@@ -141,6 +141,7 @@ def test_a_counterexample_is_found_again(project: Path) -> None:
     assert timeless(warm.stdout) == timeless(cold.stdout)
 
 
+@pytest.mark.slow
 @pytest.mark.drill
 def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Path) -> None:
     text = MAIN.replace(WRONG, "").replace("BY DEF Half", "OBVIOUS")
@@ -245,20 +246,21 @@ def test_a_lying_record_is_found_by_all_that_promise_to(
 ) -> None:
     main = project / "Main.tla"  # a module with a refuted step is not kept
     unknown = "THEOREM Wrong == \\E m, n \\in Int : n * n = m * m * m + 7"
-    main.write_text(MAIN.replace("THEOREM Wrong == Inv /\\ Next => x' > x", unknown), encoding="utf-8")
-    assert verify(project, "all", ".").returncode == 10
+    text = MAIN.replace("THEOREM Wrong == Inv /\\ Next => x' > x", unknown)
+    main.write_text(text.replace("PROOF OMITTED", "OBVIOUS"), encoding="utf-8")
+    assert verify(project, "all", ".").returncode == 11
     monkeypatch.chdir(project)
     forge(project, project.parent / "cache")
-    assert verify(project, "all", ".").returncode == 11, "a forged record is believed: it is no signature"
+    assert verify(project, "all", ".").returncode == 0, "a forged record is believed: it is no signature"
     done = verify(project, "all", ".", "--recheck", "100%")
     assert done.returncode == 3
     assert (
         "Main!Wrong/goal: the cache disagrees: the module's record says proved, it is unknown now"
         in done.stderr
     )
-    assert verify(project, "all", ".", "--no-cache").returncode == 10
-    assert verify(project, "ledger", "update", "--no-cache").returncode in (10, 11)
-    assert verify(project, "ledger", "check", "--strict").returncode == 10
+    assert verify(project, "all", ".", "--no-cache").returncode == 11
+    assert verify(project, "ledger", "update", "--no-cache").returncode == 11
+    assert verify(project, "ledger", "check", "--strict").returncode == 11
 
 
 def test_packages_without_a_list_of_their_files(project: Path) -> None:

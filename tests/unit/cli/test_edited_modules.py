@@ -52,3 +52,19 @@ def test_an_edited_module_gives_the_same_output_with_and_without_the_cache(
     output(*cache)
     file.write_text(TEXT.lstrip().replace(*EDITS[edit]) + " ", encoding="utf-8")
     assert output(*cache) == output("--no-cache")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("edit", [name for name in EDITS if name != "nothing"])
+def test_a_false_twin_does_not_inherit_the_cached_proof(
+    edit: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TLAVERIFY_CACHE", "yes")
+    file, cache = tmp_path / "Edited.tla", tmp_path / "cache"
+    command = ["all", str(file), "--budget", "0.1", "--jobs", "1", "--cache-dir", str(cache)]
+    text = TEXT.lstrip().partition("THEOREM Fermat")[0] + "===="
+    file.write_text(text, encoding="utf-8")
+    assert run(command) == 0
+    assert any(cache.iterdir())
+    file.write_text(text.replace(*EDITS[edit]), encoding="utf-8")
+    assert run(command) in (10, 11)

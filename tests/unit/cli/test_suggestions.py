@@ -99,7 +99,6 @@ THEOREM Init /\ [][Next]_x => []Inv
 """
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(
     ("old", "new", "suggests"),
     [
