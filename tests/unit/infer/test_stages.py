@@ -108,7 +108,6 @@ def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFix
     assert infer(BOSS, "Watches") != 0
 
 
-@pytest.mark.drill
 def test_an_open_step_goes_to_the_search_for_proofs() -> None:
     assert infer(STAIRS, "AllLit", "--budget", "0.4") == 0
     assert "NatInduction" in Path("Proof.tla").read_text(encoding="utf-8")

@@ -8,7 +8,7 @@ machine-generated resolution problems", 2009.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import log
 from typing import Final
 
@@ -43,6 +43,7 @@ class Citable:
     heads    the relations in its conclusion (``heads_of``).
     level    the highest level of a term in its statement.
     schema   whether it declares operators, so that it can only be used through instances.
+    assumed  whether an assumption states it, so that a search offers it to every step.
     rule     whether it is a schema that concludes one of these operators, as an induction rule does.
     """
 
@@ -69,7 +70,11 @@ def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[
         found.setdefault(fact.statement, _citable(entry.name, fact, entry.assumed, context))
     for other in context.before:  # an assumption without a name is cited by its formula
         fact = other.hypothesis
-        if fact.statement not in found and isinstance(fact.statement, Term) and fact.name.startswith("line "):
+        if not isinstance(fact.statement, Term) or not fact.name.startswith("line "):
+            continue
+        if fact.statement in found:  # a lemma gives it a name, as in generated modules
+            found[fact.statement] = replace(found[fact.statement], assumed=True)
+        else:
             text = assumption_text(fact.statement, assumes, context.scope)
             found[fact.statement] = _citable(
                 text or show(fact.statement, 10_000, names=names), fact, True, context

@@ -40,7 +40,7 @@ def _find_doubtful_places(program: Program, theorem: ProofContext, unproved: Set
     library = {m.source.path for m in program.modules.values() if m.library}
     for fact in citable_facts(theorem.context):
         place = fact.hypothesis.place
-        if place is None or fact.assumed or place.path in library:
+        if place is None or fact.hypothesis.assumed or place.path in library:
             continue
         if fact.name in unproved or place.path != program.main.source.path:
             yield place
