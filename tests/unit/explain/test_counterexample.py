@@ -201,6 +201,26 @@ def test_none_where_only_a_definition_was_not_cited(tmp_path: Path) -> None:
     assert find_counterexample(obligation(COUNTER, "Opaque", tmp_path)) is None
 
 
+@pytest.mark.parametrize(("assumption", "false"), [("x = 0", False), ("x' = 0", True)])
+def test_one_step_does_not_refute_what_follows_from_a_fact_about_all_steps(
+    assumption: str, false: bool, tmp_path: Path
+) -> None:
+    path = tmp_path / "M.tla"
+    path.write_text(
+        f"""---- MODULE M ----
+EXTENDS Integers, TLAPS
+VARIABLE x
+THEOREM T == ASSUME {assumption} PROVE ~ENABLED (x' = 1 /\\ x' = x)
+<1>1. ~(x' = 1 /\\ x' = x) OBVIOUS
+<1> QED BY ONLY <1>1, PTL
+====""",
+        encoding="utf-8",
+    )
+    program = load_module(path)
+    (theorem,) = obligations_of(program.main, program)
+    assert (find_counterexample(theorem.obligations[-1]) is not None) == false
+
+
 @cache
 def suite(folder: str) -> tuple[Obligation, ...]:
     out: list[Obligation] = []

@@ -17,7 +17,7 @@ from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import mentions_next, reached
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
@@ -25,7 +25,7 @@ from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
-from tlaverify.obligations.replace import symbols_of
+from tlaverify.obligations.replace import symbols_of, terms_of
 from tlaverify.solvers.incremental import LocalContext, Open
 
 SCOPES: Final = (
@@ -91,6 +91,8 @@ def find_counterexample(
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
+    if _depends_on_all_next_states(obligation):
+        return None
     try:
         with at_most(_MAX_STEPS, "look for a counterexample"):
             found = _search(obligation, scopes, budget, candidates, where, work=work)
@@ -111,6 +113,22 @@ def find_counterexample(
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
+
+
+def _depends_on_all_next_states(obligation: Obligation) -> bool:
+    """Whether temporal reasoning may apply a fact to every next state: ``~A`` gives ``~ENABLED A``.
+
+    A counterexample has only one next state, so it does not show that such a fact holds.
+    """
+    if obligation.backends.isdisjoint(("ptl", "enabledaxioms")):
+        return False
+    facts = terms_of(h.statement for h in obligation.hypotheses if h.under <= Level.STATE)
+    if not any(mentions_next(fact, obligation.definitions) for fact in facts):
+        return False
+    terms = terms_of((obligation.goal, *(h.statement for h in obligation.hypotheses)))
+    return any(
+        is_builtin(t, "ENABLED") for whole in reached(terms, obligation.definitions) for t in subterms(whole)
+    )
 
 
 def _search(
