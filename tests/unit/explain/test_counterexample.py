@@ -243,8 +243,8 @@ def test_nothing_valid_is_refuted(full_budget: bool) -> None:
 
 
 @pytest.mark.drill
-def test_most_of_what_is_false_is_refuted(full_budget: bool) -> None:
-    false = suite("invalid")[:: 1 if full_budget else 3]
+def test_most_of_what_is_false_is_refuted() -> None:
+    false = suite("invalid")
     found = refuted(false, models=False)
     assert len(found) > 0.4 * len(false)
     assert [o.id for o in found if prove_trivial(o)] == []

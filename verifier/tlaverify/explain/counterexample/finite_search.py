@@ -91,10 +91,10 @@ def find_counterexample(
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
-    if _depends_on_all_next_states(obligation):
-        return None
     try:
         with at_most(_MAX_STEPS, "look for a counterexample"):
+            if _depends_on_all_next_states(obligation):
+                return None
             found = _search(obligation, scopes, budget, candidates, where, work=work)
             own = obligation.unused_assumptions
             if found is None or not own:
