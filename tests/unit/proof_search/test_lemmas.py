@@ -32,7 +32,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
         ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
         ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
         ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
-        ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> 2 < heat"),
+        ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> (heat > 2)"),
         ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
         ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
         ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),

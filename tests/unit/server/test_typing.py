@@ -144,7 +144,9 @@ def test_nothing_that_is_typed_is_lost(loaded: str, tmp_path: Path, seed: int) -
             typist.edit(action["edit"])
         elif action:
             before = typist.edits + typist.said
-            typist.request("workspace/executeCommand", {k: action[k] for k in ("command", "arguments")})
+            # The protocol allows a Command, or a CodeAction that contains one.
+            command = action if isinstance(action["command"], str) else action["command"]
+            typist.request("workspace/executeCommand", {k: command[k] for k in ("command", "arguments")})
             for _ in range(chance.randrange(4)):
                 typist.type()
             while typist.edits + typist.said == before:
