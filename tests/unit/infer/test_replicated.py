@@ -77,7 +77,7 @@ def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -
     assert {value for _, values in parts for s, value in values.items() if s.name == "v"} == {log[0]}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_what_a_quorum_has_agreed_on_stays(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     proof = file.with_name("Proof.tla")
     assert run(["infer", str(file), "-p", "OneLine", "--verbose", "--jobs", "1", "--write", str(proof)]) == 0

@@ -318,9 +318,11 @@ def _prove(
         if (whole := first.plan.invariant.with_all_premises(failed)) != first.plan.invariant:
             again = _first_pass(replace(first.plan, invariant=whole), checker)
             first = first if again.unproved else again
+    # Lemmas about quorums get no first pass, so no failure suggests that mining would do better.
+    may_wait = run.awaits_mining and not (synthesis.strategy.quorum_facts and graph.lemmas)
     if first is not None and not first.unproved:
         checked = checker.check(first.plan)
-    elif run.awaits_mining and (synthesis.strategy.reported or not graph.lemmas):
+    elif may_wait and (synthesis.strategy.reported or not graph.lemmas):
         return None  # a failure with the full budget takes longer than mining; a later turn comes back here
     else:  # the steps that the first pass proved stay as they are
         pause(Cost.FULL_PROOF)
