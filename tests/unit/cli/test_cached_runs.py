@@ -142,7 +142,6 @@ def test_a_counterexample_is_found_again(project: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.drill
 def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Path) -> None:
     text = MAIN.replace(WRONG, "").replace("BY DEF Half", "OBVIOUS")
     (project / "Main.tla").write_text(text, encoding="utf-8")
