@@ -34,7 +34,10 @@ def test_each_save_is_checked_until_ctrl_c(installed: str, tmp_path: Path) -> No
 
     first = output()
     assert "Second" in first and "LEMMA First" not in first  # only what fails
-    file.write_text(MODULE, encoding="utf-8")
+    # Writing in place changes the file twice, and Ctrl-C might then interrupt a second check.
+    saved = file.with_suffix(".new")
+    saved.write_text(MODULE, encoding="utf-8")
+    saved.replace(file)
     assert "2 theorems and 2 obligations proved" in output()
     process.send_signal(signal.SIGINT)
     assert process.wait(60) == 0
