@@ -106,6 +106,13 @@ def test_a_generated_proof_of_liveness_is_found_anew(verify: Verify, tmp_path: P
     assert "proved by" in (checked := verify("all")).stdout and checked.returncode == 0
 
 
+def test_a_wider_type_keeps_the_types_that_other_theorems_need(verify: Verify, generated: Path) -> None:
+    edit(generated.with_name("Lock.tla"), CANCEL)
+    done = verify("repair", "--write")
+    assert done.returncode == 0 and "new generated proof" not in done.stdout, done.stdout
+    assert '"gone", "idle"}] /\\ free \\in BOOLEAN' in generated.read_text()
+
+
 @pytest.mark.drill
 def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify, generated: Path) -> None:
     spec, configuration = generated.with_name("Lock.tla"), generated.with_name("Lock.cfg")

@@ -16,9 +16,17 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.models.systems.read import claims, read_system
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.merge import Donor, can_grow, has_steps_for_conjuncts, strengthened, weakened
+from tlaverify.search.repair.merge import (
+    Donor,
+    append_conjuncts,
+    can_grow,
+    has_steps_for_conjuncts,
+    strengthened,
+    weakened,
+)
 from tlaverify.search.repair.statements import (
     Induction,
+    conjuncts,
     inductions,
     name_of,
     named_units,
@@ -122,7 +130,23 @@ class _InvariantRepair:
         doomed = lost - wanted
         stale = failing | {n for n, step in steps if names_in(*premises(step)) & doomed}
         stale |= {donor.types.name} if donor.types is not None else set()
-        return self._strengthened(version, induction, donor, wanted, stale)
+        stronger = self._strengthened(version, induction, donor, wanted, stale)
+        return stronger if donor.types is None else self._restore_types(version, donor.types, stronger)
+
+    def _restore_types(self, before: Version, old: ast.OpDef, version: Version) -> Version:
+        """Bring back the old types of the variables that the new types omit, if fewer steps then fail.
+
+        A search states only the types that its own theorem needs, but all theorems share the definition.
+        """
+        new = named_units(version.editor.tree)[old.name]
+        assert isinstance(new, ast.OpDef)
+        omitted = {variable.name for variable in version.module.variables} - names_in(new.body)
+        texts = [before.editor.source(part) for part in conjuncts(old.body) if omitted & names_in(part)]
+        if not texts or not (failures := self.bench.failures(version)):
+            return version
+        trial = self.bench.edited(version, [append_conjuncts(version.editor, new, texts)])
+        is_better = trial.succeeds(version) and len(self.bench.failures(trial)) < len(failures)
+        return trial if is_better else version
 
     def _strengthened(
         self, version: Version, induction: Induction, donor: Donor, wanted: Set[str], stale: Set[str]

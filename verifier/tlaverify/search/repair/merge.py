@@ -197,13 +197,19 @@ def strengthened(
                 donor.text_of([donor.units[donor.types.name]]),
             )
         )
-    body, end = into.definition.body, editor.end(into.conjuncts[-1])
-    if added and isinstance(body, ast.Junction):
-        line = editor.after(into.conjuncts[-1], "").start
-        edits.append(Edit(line, line, "".join(f"\n{' ' * (body.span.column - 1)}/\\ {n}" for n in added)))
-    elif added:
-        edits.append(Edit(end, end, "".join(f" /\\ {name}" for name in added)))
+    if added:
+        edits.append(append_conjuncts(editor, into.definition, added))
     return edits, added
+
+
+def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterable[str]) -> Edit:
+    """The edit that adds conjuncts to a definition, as bullets if it has bullets."""
+    body, last = definition.body, conjuncts(definition.body)[-1]
+    if isinstance(body, ast.Junction):
+        at, separator = editor.after(last, "").start, "\n" + " " * (body.span.column - 1)
+    else:
+        at, separator = editor.end(last), " "
+    return Edit(at, at, "".join(f"{separator}/\\ {text}" for text in texts))
 
 
 def _inserted(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
