@@ -546,3 +546,15 @@ THEOREM Goal == \A s : Part(Part(s)) # s => Size(Part(Part(s))) < Size(s)
     goal = theorem.context.goal
     (nearest,) = relevant(facts, symbols_in([goal]), 1, heads_of(goal))
     assert nearest.name == "Smaller"
+
+
+def test_a_quoted_assumption_does_not_bind_the_name_of_a_new_constant(
+    tmp_path: Path, answers: SqliteCache
+) -> None:
+    (path := tmp_path / "Stairs.tla").write_text(
+        "---- MODULE Stairs ----\nEXTENDS Integers, NaturalsInduction\nCONSTANT Lit\n"
+        "ASSUME 0 \\in Lit /\\ \\A k \\in Lit : k + 1 \\in Lit\n"
+        "THEOREM All == \\A k \\in Nat : k \\in Lit\n====\n"
+    )
+    proof, proved = found(path, "All", answers)
+    assert proved, proof

@@ -7,6 +7,7 @@ machine-generated resolution problems", 2009.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass, replace
 from math import log
@@ -45,6 +46,7 @@ class Citable:
     schema   whether it declares operators, so that it can only be used through instances.
     assumed  whether an assumption states it, so that a search offers it to every step.
     rule     whether it is a schema that concludes one of these operators, as an induction rule does.
+    bound_names  if it is cited by its text, the names that this text binds.
     """
 
     name: str
@@ -55,6 +57,7 @@ class Citable:
     assumed: bool = False
     rule: bool = False
     heads: frozenset[str] = frozenset()
+    bound_names: frozenset[str] = frozenset()
 
 
 def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[Citable, ...]:
@@ -76,9 +79,12 @@ def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[
             found[fact.statement] = replace(found[fact.statement], assumed=True)
         else:
             text = assumption_text(fact.statement, assumes, context.scope)
-            found[fact.statement] = _citable(
-                text or show(fact.statement, 10_000, names=names), fact, True, context
+            quoted = _citable(text or show(fact.statement, 10_000, names=names), fact, True, context)
+            # A word without a meaning here is bound, or else harmless, like a keyword or a field.
+            bound = frozenset(
+                word for word in re.findall(r"(?<![\\\w])\w+", quoted.name) if not names.means(word)
             )
+            found[fact.statement] = replace(quoted, bound_names=bound)
     return tuple(found.values())
 
 

@@ -169,7 +169,7 @@ class Subgoal:
         if not isinstance(unit, TheoremUnit):
             return ""
         claim = unit.opened if isinstance(unit.opened, Term) else unit.opened.goal
-        text = Spelling(unit.before, [claim], [unit]).line(formula, write, self.taken)
+        text = Spelling(unit.before, [claim], [unit]).line(formula, write, self._has_meaning)
         return "" if text == write(formula) else text
 
     def define(self, head: str, value: Term) -> DraftStep:
@@ -190,7 +190,10 @@ class Subgoal:
         return free_name(name, self.taken)
 
     def taken(self, name: str) -> bool:
-        """Whether the name is already declared or defined here, so that no new constant may use it."""
+        """Whether no new constant may use the name.  It would clash here, or in a quoted assumption."""
+        return self._has_meaning(name) or any(name in fact.bound_names for fact in self.facts)
+
+    def _has_meaning(self, name: str) -> bool:
         names = self.obligation.names
         declared = any(s.name == name for s in self.obligation.declared)
         return declared or (names is not None and names.means(name))
