@@ -8,11 +8,14 @@ import pytest
 from named_problems import read_problem
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.kernel.meter import METER, Operation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.values import Value
 from tlaverify.search.infer.cti.steps import parts_of_step
 from tlaverify.search.infer.grammar.families import facts_of_families
 from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.mining.walks import Walks, instance_of
 from tlaverify.search.infer.samples.instances import Instances
 
 MODULE = r"""---- MODULE Minutes ----
@@ -94,3 +97,14 @@ def test_two_minorities_can_disagree(file: Path, capsys: pytest.CaptureFixture[s
     file.write_text(MODULE.replace("2 * Cardinality(Q) >", "2 * Cardinality(Q) >="))
     assert run(["infer", str(file), "-p", "OneLine", "--jobs", "1"]) == 10
     assert "OneLine is false in a reachable state" in capsys.readouterr().out
+
+
+def test_mining_pays_for_a_loop_over_many_quorums(file: Path) -> None:
+    file.write_text(MODULE.replace("====", "Large == \\A Q \\in Quorums(DOMAIN minutes) : Q # {}\n===="))
+    problem = read_problem(load_module(file).main, "Large")
+    values: dict[str, Value] = {"Server": frozenset(range(12)), "MaxLength": 1}
+    walks = Walks(instance_of(problem, {c: values[c.name] for c in problem.system.constants}))
+    holds, state = walks.test(problem.goal), next(walks.instance.initial())
+    before = METER.steps[Operation.EVALUATION]
+    assert holds(state)
+    assert METER.steps[Operation.EVALUATION] - before >= 2**11

@@ -104,7 +104,9 @@ class Traversal:
 
     def allow(self, iterations: int) -> None:
         """From now on, let generated code take so many iterations, and those of one batch."""
-        self._model.instance.allow(iterations + ITERATIONS_PER_STATE * STATES_PER_BATCH, metered=True)
+        self._model.instance.allow(
+            iterations + ITERATIONS_PER_STATE * STATES_PER_BATCH, charged_as=Operation.COMPILED_NODE
+        )
 
     def jobs(self, parallel: bool) -> int:
         """The number of processes that are worth starting now."""

@@ -297,13 +297,15 @@ class Instance:
         """The reachable states, at most ``limit``; see ``explore.explore``."""
         return explore(self, limit, keep, until, allow)
 
-    def allow(self, count: int | None, answers: int | None = None, metered: bool = False) -> None:
+    def allow(
+        self, count: int | None, answers: int | None = None, charged_as: Operation | None = None
+    ) -> None:
         """From now on, raise OutOfSteps after ``count`` iterations, or after the evaluator was asked for
         ``answers`` values that generated code cannot compute.  None sets no limit.
 
-        metered  whether to charge the meter for the iterations.
+        charged_as  what the meter counts for each iteration of a long evaluation.
         """
-        self._writer.names["step"] = steps(count, metered)
+        self._writer.names["step"] = steps(count, charged_as)
         self._meaning.answers = answers
 
     @contextmanager

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from itertools import islice
 from typing import Any, Final
 
@@ -224,29 +225,33 @@ def _no_case() -> Any:
     raise NoValue("no case of CASE holds")
 
 
-_STEPS_PER_CHARGE: Final = 10_000
+_UNITS_PER_CHARGE: Final = 10_000 * Operation.COMPILED_NODE
+"""Loops are charged every few nominal milliseconds.  The price of a call covers shorter ones."""
 
 
-def steps(count: int | None, metered: bool = False) -> Callable[[], None]:
+def steps(count: int | None, charged_as: Operation | None = None) -> Callable[[], None]:
     """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
 
     The function is an iterator's ``__next__``, the cheapest kind of call in Python.
 
-    metered  whether the calls are charged to the meter, so that even one long evaluation can be paused.
+    charged_as  what the meter counts for each call, so that even one long evaluation can be paused.
     """
 
-    def block(left: int) -> Iterator[None]:
+    def block(operation: Operation, size: int, left: int) -> Iterator[None]:
         if left != count:
-            charge(Operation.COMPILED_NODE, _STEPS_PER_CHARGE)
-        return itertools.repeat(None, min(left, _STEPS_PER_CHARGE))
+            charge(operation, size)
+        return itertools.repeat(None, min(left, size))
 
     def spent() -> None:
         raise OutOfSteps
 
     if count is None:
         return itertools.repeat(None).__next__
-    blocks = map(block, range(count, 0, -_STEPS_PER_CHARGE))
-    allowed = itertools.chain.from_iterable(blocks) if metered else itertools.repeat(None, count)
+    allowed: Iterator[None] = itertools.repeat(None, count)
+    if charged_as is not None:
+        size = _UNITS_PER_CHARGE // charged_as
+        blocks = map(partial(block, charged_as, size), range(count, 0, -size))
+        allowed = itertools.chain.from_iterable(blocks)
     return itertools.chain(allowed, iter(spent, 0)).__next__
 
 

@@ -14,7 +14,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bound,
@@ -154,12 +154,19 @@ class LiteralSet:
                 found += [substitute(t, {original: ref(copy.symbol)}) for t in found if original in t.free]
         sets = [term for term in self._sets if term.free <= symbols]
         for helper in self._helpers:
-            if helper.arity == 1 and helper.level is Level.CONSTANT:  # such as IsMajority(votes[n])
+            if self._applies_to_sets(helper):
                 found += (Apply(helper, (term,)) for term in sets)
             found += (
                 Apply(helper, row) for row in permutations([ref(b.symbol) for b in scope], helper.arity)
             )
         return list(dict.fromkeys(found))
+
+    def _applies_to_sets(self, helper: Symbol) -> bool:
+        """True for ``IsMajority(votes[n])``.  False for ``Quorums(votes[n])``, which has exponential size."""
+        if helper.arity != 1 or helper.level is not Level.CONSTANT:
+            return False
+        body = self._system.own[helper].body
+        return is_formula(body) or not any(is_builtin(part, "SUBSET") for part in subterms(body))
 
     def comparisons(self, columns: dict[Term, Column], scope: Scope) -> Iterator[MinedComparison]:
         """The comparisons between terms that have similar values."""
