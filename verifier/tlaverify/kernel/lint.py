@@ -69,16 +69,28 @@ def check(term: Term) -> Level:
         _checked.clear()
     todo = [term]
     while todo:  # no recursion: terms may be deep
-        t = todo[-1]
-        missing = [] if id(t) in _checked else [c for c in children(t) if id(c) not in _checked]
-        todo += missing
-        if not missing and id(todo.pop()) not in _checked:
-            if problem := _problem(t):
-                raise IllFormed(f"{problem}: {t!r}")
-            parts = [_checked[id(c)] for c in children(t)]
-            level = _level(t, max((level for _, level, _ in parts), default=Level.CONSTANT))
-            _checked[id(t)] = t, level, _is_first_order(t) and all(plain for _, _, plain in parts)
+        t = todo.pop()
+        if id(t) in _checked:
+            continue
+        parts = t.args if isinstance(t, Apply) else tuple(children(t))
+        if missing := [part for part in parts if id(part) not in _checked]:
+            todo += (t, *missing)
+        else:
+            _checked[id(t)] = _check_node(t, parts)
     return _checked[id(term)][1]
+
+
+def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]:
+    """The entry of ``_checked`` for a term whose parts are checked."""
+    if problem := _problem(term, parts):
+        raise IllFormed(f"{problem}: {term!r}")
+    highest, first_order = Level.CONSTANT, _is_first_order(term)
+    for part in parts:
+        _, level, plain = _checked[id(part)]
+        if level > highest:
+            highest = level
+        first_order &= plain
+    return term, _level(term, highest), first_order
 
 
 def _level(term: Term, inner: Level) -> Level:
@@ -97,10 +109,10 @@ def _is_first_order(term: Term) -> bool:
     return not is_modal(term) and not is_operator(term)
 
 
-def _problem(term: Term) -> str | None:
+def _problem(term: Term, parts: tuple[Term, ...]) -> str | None:
     """What is wrong with the outermost node of a term."""
     takes_operators = isinstance(term, Apply) and not _is_builtin(term)
-    if not takes_operators and any(map(is_operator, children(term))):
+    if not takes_operators and any(map(is_operator, parts)):
         return "an operator is used as a value"
     if isinstance(term, Apply):
         if term.args and len(term.args) != term.op.arity:
