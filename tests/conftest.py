@@ -10,7 +10,8 @@ import subprocess
 import sys
 import sysconfig
 from collections.abc import Callable, Iterator
-from importlib import import_module, resources
+from functools import partial
+from importlib import resources
 from multiprocessing import forkserver
 from pathlib import Path
 
@@ -18,14 +19,17 @@ os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check term
 
 import preloaded
 import pytest
+import shared_work
 from hypothesis import HealthCheck, settings
 
-from tlaverify.language.semantics.load import KnownModules
+from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.solvers.pool import _interrupts_blocked
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
 _FREEZE, _UNFREEZE = gc.freeze, gc.unfreeze
+_OWN_ANSWERS = {"solvers", "schedule", "stability", "test_contexts.py"}
+"""The tests in these folders and files are about the solvers, so each request must reach one."""
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.
@@ -48,6 +52,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: not any(map(item.get_closest_marker, ("drill", "slow"))))
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Run the test as the installed command runs, or deep recursion would keep mapping memory."""
+    item.runtest = partial(with_room_for_frames, item.runtest)  # type: ignore[method-assign]
+
+
 def pytest_sessionfinish() -> None:
     """pytest ends with five collections, each of which would take seconds."""
     _FREEZE()
@@ -55,27 +65,30 @@ def pytest_sessionfinish() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def preloaded_workers() -> None:
-    """Import once what each of some thousand workers would import on demand."""
+    """Start the server from which workers are forked, with all that they have in common."""
     if sys.platform == "linux":
-        modules = ["tlaverify.solvers.schedule.task", "tlaverify.explain.refute", "pysat.solvers", "cvc5"]
-        for name in modules:
-            import_module(name)
-        forkserver.set_forkserver_preload(modules)
-        with _interrupts_blocked(tracked=True):  # as in the program: workers inherit the server's signal mask
+        forkserver.set_forkserver_preload([shared_work.__name__])
+        # As in the program, workers inherit the server's signal mask.
+        with pytest.MonkeyPatch.context() as patch, _interrupts_blocked(tracked=True):
+            # Python 3.11 does not give the server this process's search path.
+            patch.setenv("PYTHONPATH", str(Path(shared_work.__file__).parent), prepend=os.pathsep)
             forkserver.ensure_running()
 
 
-@pytest.fixture(scope="session", autouse=True)
-def shared_library() -> Iterator[None]:
-    """Read each library module once in this process, as a language server does."""
-    library, initialise = KnownModules().library, KnownModules.__init__
+@pytest.fixture(scope="session")
+def run_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A temporary folder for all processes of this run."""
+    own = tmp_path_factory.getbasetemp()
+    return own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
 
-    def share(known: KnownModules) -> None:
-        initialise(known)
-        known.library = library
 
+@pytest.fixture(scope="module", autouse=True)
+def shared_answers(request: pytest.FixtureRequest, run_folder: Path) -> Iterator[None]:
+    """Reuse the answers that solvers have given to other tests (``shared_work``)."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(KnownModules, "__init__", share)
+        if _OWN_ANSWERS.isdisjoint(request.path.relative_to(Path(__file__).parent).parts):
+            (folder := run_folder / "outcomes").mkdir(exist_ok=True)
+            patch.setenv(shared_work.ANSWERS, str(folder))
         yield
 
 
@@ -121,15 +134,13 @@ def no_collector_callbacks() -> None:
 
 
 @pytest.fixture(scope="session")
-def answers(tmp_path_factory: pytest.TempPathFactory) -> SqliteCache:
+def answers(run_folder: Path) -> SqliteCache:
     """What solvers have answered, by the exact text, solver and budget, for all processes of the run.
 
     Several encodings of a small theorem are one text as a rule.  TLAVERIFY_ANSWERS names a folder that keeps
     them for later runs.
     """
-    own = tmp_path_factory.getbasetemp()
-    shared = own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
-    return SqliteCache(Path(os.environ.get("TLAVERIFY_ANSWERS") or shared / "answers").absolute())
+    return SqliteCache(Path(os.environ.get("TLAVERIFY_ANSWERS") or run_folder / "answers").absolute())
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
+from functools import cache
 
 import pytest
 from asking import engine
@@ -43,10 +44,16 @@ def hints(obligation: Obligation, foreign: Hint, chance: random.Random) -> Itera
     yield chance.choice((nothing, some, edited, edited, Hint(whole.used[::-1]), foreign))
 
 
+@cache
+def outcome(text: str) -> Outcome:
+    """With few hypotheses, different hints give the same query."""
+    return engine("z3").ask(Request(text, BUDGET, options=PASS.options, shared=True))
+
+
 def verdict(obligation: Obligation, hint: Hint) -> Verdict:
     answered: list[tuple[Query, Outcome]] = []
     for query in encode(obligation, PASS.encoding, hint):
-        said = engine("z3").ask(Request(query.text, BUDGET, options=PASS.options, shared=True))
+        said = outcome(query.text)
         assert said.answer is not Answer.ERROR, said.reason
         if said.answer is not Answer.UNSAT:
             return Unknown(said.reason)

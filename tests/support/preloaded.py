@@ -142,6 +142,7 @@ def _load() -> None:
     """Import all of the program but what needs packages that only some have."""
     import tlaverify
 
+    importlib.import_module("shared_work")
     for place in tlaverify.__path__:
         for file in sorted(Path(place).rglob("*.py")):
             name = ".".join(("tlaverify", *file.relative_to(place).with_suffix("").parts))

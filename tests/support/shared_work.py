@@ -1,0 +1,89 @@
+"""Work that the suite does once, instead of in each of some thousand processes.
+
+Importing this module changes the process, and all that are forked from it:
+
+- The modules that the program imports on demand are loaded.
+- Each library module is read once, as in a language server.
+- While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
+  the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
+
+The installed command never imports it.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+from contextlib import suppress
+from importlib import import_module
+from pathlib import Path
+from typing import Any, Final
+
+from tlaverify.encodings.lemmas import _statements
+from tlaverify.kernel.verdict import Outcome
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.solvers.cvc5_engine import Cvc5Engine
+from tlaverify.solvers.request import Request, request_key
+from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
+from tlaverify.solvers.z3_engine import Z3Engine
+
+ANSWERS: Final = "SUITE_ANSWERS"
+
+_ON_DEMAND: Final = (
+    "tlaverify.solvers.schedule.task",
+    "tlaverify.solvers.schedule.parts",
+    "tlaverify.solvers.schedule.sqlite_cache",
+    "tlaverify.explain.refute",
+    "multiprocessing.popen_forkserver",
+    "resource",
+    "pysat.solvers",
+    "cvc5",
+    "sympy",
+)
+_COMMON_LIBRARIES: Final = ("TLAPS", "TLC", "FiniteSetTheorems", "FunctionTheorems", "SequenceTheorems")
+
+
+def _share_library() -> None:
+    library, initialise = KnownModules().library, KnownModules.__init__
+
+    def share(self: KnownModules) -> None:
+        initialise(self)
+        self.library = library
+
+    KnownModules.__init__ = share  # type: ignore[method-assign]
+    for name in _COMMON_LIBRARIES:
+        load_module(name)
+    _statements()
+
+
+def _share_answers(engine_class: Any) -> None:
+    ask = engine_class.ask
+
+    def ask_once(engine: Any, request: Request) -> Outcome:
+        outcome: Outcome
+        folder = os.environ.get(ANSWERS)
+        if not folder or request.shared:  # in a shared context, the earlier queries matter too
+            outcome = ask(engine, request)
+            return outcome
+        # Files need no connection, which a forked process could not keep.
+        file = Path(folder, request_key(request, engine._driver, engine.version))
+        with suppress(FileNotFoundError):
+            outcome = pickle.loads(file.read_bytes())
+            if is_reusable(outcome, engine._driver.name, engine.version, request.timeout):
+                return outcome
+        outcome = ask(engine, request)
+        if is_cacheable(outcome):
+            unfinished = file.with_suffix(f".{os.getpid()}")
+            unfinished.write_bytes(pickle.dumps(outcome))
+            unfinished.replace(file)
+        return outcome
+
+    engine_class.ask = ask_once
+
+
+for _name in _ON_DEMAND:
+    with suppress(ImportError):  # Windows lacks some
+        import_module(_name)
+_share_library()
+_share_answers(Z3Engine)
+_share_answers(Cvc5Engine)
