@@ -19,7 +19,7 @@ from tlaverify.kernel.compute import is_literal
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Term, is_builtin
-from tlaverify.kernel.work import at_most
+from tlaverify.kernel.work import at_most, spend, steps_left
 from tlaverify.obligations.prepare import MAX_STEPS
 from tlaverify.obligations.recursion import Axiom, Unfolding
 
@@ -102,12 +102,18 @@ def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
     return rules.instantiate(rules.assume(statement), values)
 
 
-@lru_cache(512)
 def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
-    """Each case of a sequent, each encoding and each trial of a search asks for the same instances."""
-    # With a limit of its own, the caller's limit does not depend on what is cached.
+    """The instance with its constants folded.  It costs the same steps, whether it is cached or not."""
+    fact, steps = _compute_once(statement, values)
+    spend(steps)
+    return fact
+
+
+@lru_cache(512)  # each case of a sequent, each encoding and each trial of a search needs the same instances
+def _compute_once(statement: Term, values: tuple[Term, ...]) -> tuple[Fact, int]:
     with at_most(MAX_STEPS, "unfold a recursive definition"):
-        return rules.compute(_instance(statement, values))
+        fact = rules.compute(_instance(statement, values))
+        return fact, MAX_STEPS - steps_left()
 
 
 def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
