@@ -31,6 +31,7 @@ from tlaverify.search.repair.statements import (
     name_of,
     named_units,
     names_in,
+    operands,
     premises,
     statement_of,
     substeps,
@@ -141,7 +142,10 @@ class _InvariantRepair:
         new = named_units(version.editor.tree)[old.name]
         assert isinstance(new, ast.OpDef)
         omitted = {variable.name for variable in version.module.variables} - names_in(new.body)
-        texts = [before.editor.source(part) for part in conjuncts(old.body) if omitted & names_in(part)]
+        types = (
+            part for part in conjuncts(old.body) if operands(part, "\\in") or operands(part, "\\subseteq")
+        )
+        texts = [before.editor.source(part) for part in types if omitted & names_in(part)]
         if not texts or not (failures := self.bench.failures(version)):
             return version
         trial = self.bench.edited(version, [append_conjuncts(version.editor, new, texts)])

@@ -203,13 +203,18 @@ def strengthened(
 
 
 def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterable[str]) -> Edit:
-    """The edit that adds conjuncts to a definition, as bullets if it has bullets."""
+    """The edit that adds conjuncts to a definition, as bullets if it has bullets.
+
+    Each text must bind more tightly than a conjunction.  One with several lines may not contain bullets.
+    """
     body, last = definition.body, conjuncts(definition.body)[-1]
+    new_line = "\n" + " " * (body.span.column - 1)
     if isinstance(body, ast.Junction):
-        at, separator = editor.after(last, "").start, "\n" + " " * (body.span.column - 1)
+        at, separator = editor.after(last, "").start, new_line
     else:
         at, separator = editor.end(last), " "
-    return Edit(at, at, "".join(f"{separator}/\\ {text}" for text in texts))
+    indented = (text.replace("\n", new_line + "   ") for text in texts)
+    return Edit(at, at, "".join(f"{separator}/\\ {text}" for text in indented))
 
 
 def _inserted(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
