@@ -28,8 +28,15 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
 _FREEZE, _UNFREEZE = gc.freeze, gc.unfreeze
-_OWN_ANSWERS = {"solvers", "schedule", "stability", "test_contexts.py"}
-"""The tests in these folders and files are about the solvers, so each request must reach one."""
+_OWN_ANSWERS = {
+    "solvers", "schedule", "stability", "server",
+    "test_cached_runs.py", "test_contexts.py", "test_edited_modules.py", "test_exit_codes.py",
+    "test_ledger_files.py", "test_mining.py", "test_stability.py",
+}  # fmt: skip
+"""In these folders and files, each request reaches a solver.
+
+They test caches, compare runs or need slow queries.
+"""
 
 # Containers as a rule tell Python to keep no bytecode.  The suite starts `verify` some thousand times, and
 # without it half of a start is spent on compiling the same files again.

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import os
 import pickle
+import threading
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
@@ -70,10 +71,12 @@ def _share_answers(engine_class: Any) -> None:
         with suppress(FileNotFoundError):
             outcome = pickle.loads(file.read_bytes())
             if is_reusable(outcome, engine._driver.name, engine.version, request.timeout):
+                if isinstance(engine, Z3Engine) and engine._shared is not None:
+                    engine._library.run(engine._end_sharing)  # as the real request would
                 return outcome
         outcome = ask(engine, request)
         if is_cacheable(outcome):
-            unfinished = file.with_suffix(f".{os.getpid()}")
+            unfinished = file.with_suffix(f".{os.getpid()}-{threading.get_ident()}")
             unfinished.write_bytes(pickle.dumps(outcome))
             unfinished.replace(file)
         return outcome
