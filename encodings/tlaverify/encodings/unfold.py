@@ -104,13 +104,14 @@ def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
 
 def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
     """The instance with its constants folded.  It costs the same steps, whether it is cached or not."""
-    fact, steps = _compute_once(statement, values)
+    # Equal terms can share their parts differently, which changes the steps.  So the key has their ids.
+    fact, steps = _compute_once(statement, values, tuple(map(id, (statement, *values))))
     spend(steps)
     return fact
 
 
-@lru_cache(512)  # each case of a sequent, each encoding and each trial of a search needs the same instances
-def _compute_once(statement: Term, values: tuple[Term, ...]) -> tuple[Fact, int]:
+@lru_cache(512)  # all cases and encodings of an obligation need the same instances
+def _compute_once(statement: Term, values: tuple[Term, ...], _ids: tuple[int, ...]) -> tuple[Fact, int]:
     with at_most(MAX_STEPS, "unfold a recursive definition"):
         fact = rules.compute(_instance(statement, values))
         return fact, MAX_STEPS - steps_left()
