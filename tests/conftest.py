@@ -17,7 +17,6 @@ from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
-import core_tests
 import preloaded
 import pytest
 import shared_work
@@ -53,16 +52,10 @@ settings.load_profile("no clock")
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--write-golden", action="store_true", help="rewrite the expected texts in tests/golden")
     parser.addoption("--full-budget", action="store_true", help="run the soundness suite under full budgets")
-    parser.addoption("--skip-unchanged", action="store_true", help="skip what make test-core has passed")
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if config.getoption("--skip-unchanged") and core_tests.have_passed():
-        for item in items:
-            is_slow = item.get_closest_marker("slow") and not item.get_closest_marker("drill")
-            if is_slow and item.nodeid.startswith(core_tests.TESTS):
-                item.add_marker(pytest.mark.skip("make test-core has passed with the same inputs"))
-    # The longest tests come first: one that began last would run alone.
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """The longest tests first: one that began last would run alone."""
     items.sort(key=lambda item: not any(map(item.get_closest_marker, ("drill", "slow"))))
 
 

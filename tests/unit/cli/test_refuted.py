@@ -64,7 +64,7 @@ def _obligations(document: object) -> list[dict[str, str]]:
     return own + [o for d in document.values() for o in _obligations(d)]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_explain_shows_the_values(loaded: str, meter: Path) -> None:
     said = verify(loaded, meter, "explain", "Meter!Kept", *QUICK)
     assert said.returncode == 10
@@ -76,7 +76,7 @@ def test_explain_shows_the_values(loaded: str, meter: Path) -> None:
     assert "add: DEF Inv" in said.stdout
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_counterexample_is_shown_and_written_before_its_condition_is_known(
     loaded: str, meter: Path
 ) -> None:

@@ -208,7 +208,6 @@ def test_the_case_names_what_the_quantifiers_bind(cases: dict[str, Obligation]) 
     assert show(case.obligation.goal) == "(m.bal <= maxBal[m.acc])'"
 
 
-@pytest.mark.drill
 def test_words_and_json(cases: dict[str, Obligation]) -> None:
     condition = condition_of(cases["Forgetting"])
     assert condition is not None

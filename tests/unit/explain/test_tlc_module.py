@@ -156,7 +156,6 @@ THEOREM Fixed == s \\in {<<1, 2>>} /\\ x = 1 /\\ Rising => Rising /\\ x = 2 OBVI
 """
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize("name", ["NotZero", "Zero", "OfStrings", "Fixed"])
 def test_tlc_reports_the_violation(name: str, tlc: Callable[..., str], tmp_path: Path) -> None:
     (tmp_path / "Choices.tla").write_text(CHOICES, encoding="utf-8")

@@ -171,7 +171,6 @@ def test_what_no_solver_understands_is_inductive_in_instances(
     assert "NoneLost is inductive in all instances examined (up to 3 for Chore)" in said
 
 
-@pytest.mark.drill
 def test_a_system_with_few_states_is_proved_state_by_state(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

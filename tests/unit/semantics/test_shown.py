@@ -43,8 +43,8 @@ def read_again(shown: str, names: NamesAt) -> Sequent:
     return elaborate.assume(theorem.statement, scope)[0]
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize("path", MODULES, ids=lambda p: p.stem)
+@pytest.mark.slow
 def test_what_is_shown_is_what_is_to_be_proved(path: Path) -> None:
     program = load_module(path)
     theorems, _ = generate(program.main, program)

@@ -192,7 +192,6 @@ def test_what_was_proved_stands_there_on_opening_without_a_solver(
     assert not children(editor.process.pid)
 
 
-@pytest.mark.drill
 @pytest.mark.usefixtures("installed")
 def test_it_goes_when_it_is_told_to_and_when_the_editor_dies(edit: Edit, gauge: str, tmp_path: Path) -> None:
     def die(editor: Editor) -> int:

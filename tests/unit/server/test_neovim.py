@@ -20,7 +20,6 @@ LEMMA a # 8 OBVIOUS
 """
 
 
-@pytest.mark.drill
 @pytest.mark.skipif(shutil.which("nvim") is None, reason="neovim is not installed (.ci/run does it)")
 def test_a_failing_step_is_mended_in_neovim(installed: str, tmp_path: Path) -> None:
     file = tmp_path / "Forgot.tla"

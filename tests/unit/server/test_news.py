@@ -61,7 +61,7 @@ def test_progress_counts_obligations_and_ends_when_it_is_stopped(start: Edit, tm
     editor.until(lambda m: shown(m) == "end")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_what_was_proved_for_an_edit_is_known_once_it_is_made(edit: Edit, tmp_path: Path) -> None:
     """Nobody has to ask for it again."""
     editor = edit()

@@ -53,7 +53,6 @@ def taken(editor: Editor, uri: str, line: int, title: str) -> str:
     return edited(MODULE, asked["params"]["edit"]["changes"][uri])
 
 
-@pytest.mark.drill
 @pytest.mark.parametrize(
     ("line", "title", "parts"),
     [
