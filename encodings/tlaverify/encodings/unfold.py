@@ -8,8 +8,7 @@ With the universal axiom itself, a solver would enter a matching loop: Sum(k), S
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice
 from typing import Final
 
@@ -18,9 +17,7 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.compute import is_literal
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Term, is_builtin
-from tlaverify.kernel.work import at_most, spend, steps_left
-from tlaverify.obligations.prepare import MAX_STEPS
+from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
 from tlaverify.obligations.recursion import Axiom, Unfolding
 
 _MAX_INSTANCES: Final = 24
@@ -81,40 +78,23 @@ def _axiom_instances(axioms: Sequence[Axiom], term: Apply) -> Iterator[Fact]:
     for axiom in axioms:
         if not isinstance(axiom.pattern, Apply) or axiom.pattern.op != term.op or axiom.other is not None:
             continue
-        yield from (_computed_instance(axiom.statement, values) for values in _matches(axiom, term))
+        yield from map(rules.compute, _instances(axiom, term))
         for n, arg in enumerate(term.args):  # read {a, b, c} as {a, b} \\cup {c}
             if is_builtin(arg, "{}") and arg.args:
                 equation = rules.enumeration(arg.args)
                 split = Apply(term.op, (*term.args[:n], next(children(equation.term)), *term.args[n + 1 :]))
-                for values in _matches(axiom, split):
-                    yield rules.rewrite(_instance(axiom.statement, values), (equation,))
+                yield from (rules.rewrite(i, (equation,)) for i in _instances(axiom, split))
 
 
-def _matches(axiom: Axiom, term: Term) -> Iterator[tuple[Term, ...]]:
-    """The values of the axiom's variables with which its pattern is the term, if there are any."""
+def _instances(axiom: Axiom, term: Term) -> Iterator[Fact]:
     variables = frozenset(axiom.variables)
     values = match(axiom.pattern, term, variables, {})
     if values is not None and values.keys() == variables:
-        yield tuple(values[v] for v in axiom.variables)
+        yield _instance(axiom, values)
 
 
-def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
-    return rules.instantiate(rules.assume(statement), values)
-
-
-def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
-    """The instance with its constants folded.  It costs the same steps, whether it is cached or not."""
-    # Equal terms can share their parts differently, which changes the steps.  So the key has their ids.
-    fact, steps = _compute_once(statement, values, tuple(map(id, (statement, *values))))
-    spend(steps)
-    return fact
-
-
-@lru_cache(512)  # all cases and encodings of an obligation need the same instances
-def _compute_once(statement: Term, values: tuple[Term, ...], _ids: tuple[int, ...]) -> tuple[Fact, int]:
-    with at_most(MAX_STEPS, "unfold a recursive definition"):
-        fact = rules.compute(_instance(statement, values))
-        return fact, MAX_STEPS - steps_left()
+def _instance(axiom: Axiom, values: Mapping[Symbol, Term]) -> Fact:
+    return rules.instantiate(rules.assume(axiom.statement), [values[v] for v in axiom.variables])
 
 
 def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
@@ -132,5 +112,5 @@ def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator
                 )
                 if both is not None and both.keys() == variables:
                     for at in combinations(places, len(axiom.changed)):
-                        chosen = {**both, **dict(zip(axiom.changed, at, strict=True))}
-                        yield _computed_instance(axiom.statement, tuple(chosen[v] for v in axiom.variables))
+                        chosen = dict(zip(axiom.changed, at, strict=True))
+                        yield rules.compute(_instance(axiom, {**both, **chosen}))

@@ -43,12 +43,6 @@ def at_most(steps: int, doing: str) -> Iterator[None]:
         _METER.left, _METER.doing = before
 
 
-def steps_left() -> int:
-    """The steps that remain.  Call it inside ``at_most``."""
-    assert _METER.left is not None
-    return _METER.left
-
-
 def spend(steps: int = 1) -> None:
     """Count steps.  Raises OutOfWork."""
     left = _METER.left
