@@ -226,7 +226,7 @@ def _no_case() -> Any:
 
 
 _UNITS_PER_CHARGE: Final = 10_000 * Operation.COMPILED_NODE
-"""Loops are charged every few nominal milliseconds.  The price of a call covers shorter ones."""
+"""Loops are charged every few nominal milliseconds.  Shorter ones cost only the price of the call."""
 
 
 def steps(count: int | None, charged_as: Operation | None = None) -> Callable[[], None]:

@@ -121,7 +121,7 @@ class Walks:
         def evaluate(*arguments: Any) -> Value | None:
             if not is_path:
                 instance.count_calls(function)
-                # Loops that get this long mostly build a value in each round, such as all subsets of a set.
+                # A long loop mostly builds a value in each round, which costs about a step of the evaluator.
                 instance.allow(_ITERATIONS, _ANSWERS, charged_as=Operation.EVALUATION)
             try:
                 value = function(*arguments)
