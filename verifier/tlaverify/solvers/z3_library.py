@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ctypes
 import importlib.util
+import mmap
 import os
 import sys
 from collections.abc import Callable, Iterator
@@ -20,6 +21,8 @@ from typing import Final, TypeVar
 T = TypeVar("T")
 
 _SUFFIX: Final = {"win32": "dll", "cygwin": "dll", "darwin": "dylib"}.get(sys.platform, "so")
+_ARENA_BYTES: Final = 24 << 20
+"""Room for a context and a small query.  glibc does not raise its threshold beyond 32 MiB."""
 _Handler: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint)
 _SIGNATURES: Final = {
     "Z3_get_version": (None, *[ctypes.POINTER(ctypes.c_uint)] * 4),
@@ -38,6 +41,27 @@ _SIGNATURES: Final = {
 
 class Refused(Exception):
     """Z3 printed unexpected output, or failed; the argument is its message."""
+
+
+def _prepare_arena() -> None:
+    """Let this thread's malloc arena keep the memory of a context, in huge pages.  It only affects speed.
+
+    Each context fills two hash tables of 8 MB and then reads them at random.  With ordinary pages, the first
+    two contexts of a process cause 8,000 page faults, which take longer than most queries.
+
+    Source: mallopt(3), on the dynamic mmap threshold, and madvise(2).
+    """
+    if not hasattr(mmap, "MADV_HUGEPAGE"):
+        return
+    libc = ctypes.CDLL(None)
+    libc.malloc.restype, libc.malloc.argtypes = ctypes.c_void_p, (ctypes.c_size_t,)
+    libc.free.restype, libc.free.argtypes = None, (ctypes.c_void_p,)
+    libc.madvise.argtypes = (ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int)
+    # After it has freed a large block, glibc takes blocks up to that size from the arena.
+    libc.free(libc.malloc(_ARENA_BYTES))
+    if block := libc.malloc(_ARENA_BYTES):
+        libc.madvise(block - block % mmap.PAGESIZE, _ARENA_BYTES, mmap.MADV_HUGEPAGE)
+        libc.free(block)
 
 
 class Z3Library:
@@ -59,7 +83,7 @@ class Z3Library:
         numbers = [ctypes.c_uint() for _ in range(4)]
         self._call["Z3_get_version"](*map(ctypes.byref, numbers))
         self.version: Final = ".".join(str(n.value) for n in numbers[:3])
-        self._thread: Final = ThreadPoolExecutor(1, "z3")
+        self._thread: Final = ThreadPoolExecutor(1, "z3", _prepare_arena)
         # without an error handler, Z3 ends the process at its first error
         self._ignore: Final = _Handler(lambda _context, _code: None)
 
