@@ -39,6 +39,12 @@ _VALUES: Final = ("IF", "'")
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
 
+_MAX_OPEN_CONDITIONS: Final = 200
+"""The deepest nesting of IFs whose conditions depend on the inputs.
+
+A recursion on a symbolic argument may never reach its base case, and would use up all steps.
+"""
+
 _FORMULAS_PER_CHARGE: Final = 500
 """A charge costs as much as a small formula, so the work for many is charged at once."""
 
@@ -75,6 +81,7 @@ class Grounder:
         self._touching: dict[Term | Symbol, bool] = {}
         self._left = steps
         self._uncharged = 0
+        self._open_conditions = 0
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -230,9 +237,7 @@ class Grounder:
                 return self.value(args[1], env, frame)
             if test.fails == TRUE:
                 return self.value(args[2], env, frame)
-            return self.combine.merge(
-                [(test.holds, self.value(args[1], env, frame)), (test.fails, self.value(args[2], env, frame))]
-            )
+            return self._merge_branches(test, args, env, frame)
         if name == "CASE":
             return case_of(self, args, env, frame)
         if name == "EXCEPT":
@@ -244,6 +249,20 @@ class Grounder:
         if all(isinstance(v, Value) for v in parts):
             return self.strict(name, tuple(v for v in parts if isinstance(v, Value)))
         return construct(self, name, parts)
+
+    def _merge_branches(
+        self, test: Ternary, args: tuple[Term, ...], env: Env, frame: SymbolicFrame
+    ) -> Symbolic | None:
+        """The value of an IF whose condition depends on the inputs.  Raises TooLarge."""
+        if self._open_conditions == _MAX_OPEN_CONDITIONS:
+            self._left = -1  # callers treat this like the end of the steps, which it anticipates
+            raise TooLarge
+        self._open_conditions += 1
+        try:
+            then, otherwise = self.value(args[1], env, frame), self.value(args[2], env, frame)
+        finally:
+            self._open_conditions -= 1
+        return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
