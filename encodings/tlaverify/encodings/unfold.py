@@ -8,7 +8,8 @@ With the universal axiom itself, a solver would enter a matching loop: Sum(k), S
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import combinations, islice
 from typing import Final
 
@@ -17,7 +18,9 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.compute import is_literal
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Term, is_builtin
+from tlaverify.kernel.work import at_most
+from tlaverify.obligations.expand import MAX_STEPS
 from tlaverify.obligations.recursion import Axiom, Unfolding
 
 _MAX_INSTANCES: Final = 24
@@ -78,23 +81,34 @@ def _axiom_instances(axioms: Sequence[Axiom], term: Apply) -> Iterator[Fact]:
     for axiom in axioms:
         if not isinstance(axiom.pattern, Apply) or axiom.pattern.op != term.op or axiom.other is not None:
             continue
-        yield from map(rules.compute, _instances(axiom, term))
+        yield from (_computed_instance(axiom.statement, values) for values in _matches(axiom, term))
         for n, arg in enumerate(term.args):  # read {a, b, c} as {a, b} \\cup {c}
             if is_builtin(arg, "{}") and arg.args:
                 equation = rules.enumeration(arg.args)
                 split = Apply(term.op, (*term.args[:n], next(children(equation.term)), *term.args[n + 1 :]))
-                yield from (rules.rewrite(i, (equation,)) for i in _instances(axiom, split))
+                for values in _matches(axiom, split):
+                    yield rules.rewrite(_instance(axiom.statement, values), (equation,))
 
 
-def _instances(axiom: Axiom, term: Term) -> Iterator[Fact]:
+def _matches(axiom: Axiom, term: Term) -> Iterator[tuple[Term, ...]]:
+    """The values of the axiom's variables with which its pattern is the term, if there are any."""
     variables = frozenset(axiom.variables)
     values = match(axiom.pattern, term, variables, {})
     if values is not None and values.keys() == variables:
-        yield _instance(axiom, values)
+        yield tuple(values[v] for v in axiom.variables)
 
 
-def _instance(axiom: Axiom, values: Mapping[Symbol, Term]) -> Fact:
-    return rules.instantiate(rules.assume(axiom.statement), [values[v] for v in axiom.variables])
+def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
+    return rules.instantiate(rules.assume(statement), values)
+
+
+@lru_cache(512)  # all cases and encodings of an obligation need the same instances, as do its variants
+def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
+    """The instance with its constants folded.  Raises OutOfWork."""
+    with at_most(
+        MAX_STEPS, "unfold a recursive definition"
+    ):  # the caller's budget must not depend on the cache
+        return rules.compute(_instance(statement, values))
 
 
 def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
@@ -112,5 +126,5 @@ def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator
                 )
                 if both is not None and both.keys() == variables:
                     for at in combinations(places, len(axiom.changed)):
-                        chosen = dict(zip(axiom.changed, at, strict=True))
-                        yield rules.compute(_instance(axiom, {**both, **chosen}))
+                        chosen = {**both, **dict(zip(axiom.changed, at, strict=True))}
+                        yield _computed_instance(axiom.statement, tuple(chosen[v] for v in axiom.variables))
