@@ -6,6 +6,7 @@ import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
+from functools import cache
 from importlib import resources
 from pathlib import Path
 from typing import Final
@@ -126,7 +127,8 @@ def own_folders(file: Path) -> tuple[Path, ...]:
     return Path(os.path.normpath(file.parent / ".." / "..")), file.parent
 
 
-def library_modules() -> dict[str, str]:
+@cache
+def library_modules() -> Mapping[str, str]:
     """The modules of the package library: name -> path for messages."""
     folder = resources.files("tlaverify.language.library")
     return {

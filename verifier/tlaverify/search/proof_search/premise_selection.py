@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace
-from functools import cache
 from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, worth_expanding
@@ -158,7 +157,7 @@ def selections(
     heads = heads_of(obligation.goal)
     close = relevant(others, symbols_in(statements), _LARGE_SELECTION, heads)
     wide = relevant(others, symbols_in([*statements, *bodies]), _LARGE_SELECTION, heads)
-    library = _library_names()
+    library = library_modules()
     domains = _domains(obligation)
     mentioned = _mentioned(close, obligation)
     # the encoding has axioms for some library operators
@@ -257,11 +256,6 @@ def _domains(obligation: Obligation) -> frozenset[Symbol]:
         and s.op.kind is Kind.DEFINED
         and not s.args
     )
-
-
-@cache
-def _library_names() -> frozenset[str]:
-    return frozenset(library_modules())
 
 
 def _contains_choose(body: Term) -> bool:
