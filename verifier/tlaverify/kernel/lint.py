@@ -20,6 +20,10 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level,
 
 ENABLED: Final = os.environ.get("TLAVERIFY_LINT") == "1"
 
+# In Python 3.11, reading a member of an enum takes ten times as long as reading a global.
+_BUILTIN: Final = Kind.BUILTIN
+_CONSTANT: Final = Level.CONSTANT
+
 _MAX_CACHED_TERMS: Final = 50_000
 _P = ParamSpec("_P")
 _checked: Final[dict[int, tuple[Term, Level, bool]]] = {}
@@ -73,8 +77,10 @@ def check(term: Term) -> Level:
         if id(t) in _checked:
             continue
         parts = t.args if isinstance(t, Apply) else tuple(children(t))
-        if missing := [part for part in parts if id(part) not in _checked]:
-            todo += (t, *missing)
+        for part in parts:
+            if id(part) not in _checked:
+                todo += (t, *parts)
+                break
         else:
             _checked[id(t)] = _check_node(t, parts)
     return _checked[id(term)][1]
@@ -84,7 +90,7 @@ def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]
     """The entry of ``_checked`` for a term whose parts are checked."""
     if problem := _problem(term, parts):
         raise IllFormed(f"{problem}: {term!r}")
-    highest, first_order = Level.CONSTANT, _is_first_order(term)
+    highest, first_order = _CONSTANT, _is_first_order(term)
     for part in parts:
         _, level, plain = _checked[id(part)]
         if level > highest:
@@ -95,29 +101,26 @@ def _check_node(term: Term, parts: tuple[Term, ...]) -> tuple[Term, Level, bool]
 
 def _level(term: Term, inner: Level) -> Level:
     if isinstance(term, Apply):
-        return OPERATOR_LEVEL.get(term.op.name, inner) if _is_builtin(term) else max(term.op.level, inner)
+        op = term.op
+        return OPERATOR_LEVEL.get(op.name, inner) if op.kind is _BUILTIN else max(op.level, inner)
     return Level.TEMPORAL if isinstance(term, Bind) and term.binder.temporal else inner
 
 
-def _is_builtin(term: Apply) -> bool:
-    return term.op.kind is Kind.BUILTIN
-
-
 def _is_first_order(term: Term) -> bool:
-    if is_builtin(term, "'"):
-        return isinstance(term.args[0], Apply) and term.args[0].op.kind is Kind.VARIABLE
-    return not is_modal(term) and not is_operator(term)
+    if not is_modal(term):
+        return not is_operator(term)
+    return is_builtin(term, "'") and isinstance(term.args[0], Apply) and term.args[0].op.kind is Kind.VARIABLE
 
 
 def _problem(term: Term, parts: tuple[Term, ...]) -> str | None:
     """What is wrong with the outermost node of a term."""
-    takes_operators = isinstance(term, Apply) and not _is_builtin(term)
+    takes_operators = isinstance(term, Apply) and term.op.kind is not _BUILTIN
     if not takes_operators and any(map(is_operator, parts)):
         return "an operator is used as a value"
     if isinstance(term, Apply):
         if term.args and len(term.args) != term.op.arity:
             return "wrong number of arguments"
-        known = OPERATORS.get(term.op.name) if _is_builtin(term) else None
+        known = None if takes_operators else OPERATORS.get(term.op.name)
         if known is not None and not known.repeated and len(term.args) != len(known.takes):
             return "wrong number of operands"
     elif isinstance(term, Bind):

@@ -210,4 +210,4 @@ def is_formula(term: Term, predicate: Callable[[Symbol], bool] | None = None) ->
 
 def is_operator(term: Term) -> bool:
     """Whether the term is a LAMBDA, or an operator without its arguments."""
-    return isinstance(term, Lambda) or (isinstance(term, Apply) and len(term.args) < term.op.arity)
+    return len(term.args) < term.op.arity if isinstance(term, Apply) else isinstance(term, Lambda)

@@ -255,7 +255,8 @@ def subterms(term: Term) -> Iterator[Term]:
             spend(_WORK_BATCH)
         yield t
         if isinstance(t, Apply):
-            stack.extend(reversed(t.args))
+            if t.args:  # half of all terms have none
+                stack += t.args[::-1]
         elif isinstance(t, Lambda):
             stack.append(t.body)
         elif isinstance(t, Bind):

@@ -19,7 +19,7 @@ def is_modal(term: Term) -> bool:
     temporal quantifiers.  LAMBDA and LET count too, because the caller of an operator may prime its value.
     """
     if isinstance(term, Apply):
-        return term.op.kind is Kind.BUILTIN and term.op.name in OPERATOR_LEVEL
+        return term.op.name in OPERATOR_LEVEL and term.op.kind is Kind.BUILTIN
     return isinstance(term, Lambda | Let) or (isinstance(term, Bind) and term.binder.temporal)
 
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Set
 from itertools import count
+from operator import is_
 from typing import Final
 
 from tlaverify.kernel.term import (
@@ -177,8 +178,10 @@ def map_scoped(term: Term, fn: Callable[[Term, frozenset[Symbol]], Term]) -> Ter
     """Apply ``fn`` to each immediate subterm and to the variables that ``term`` binds around that subterm."""
     spend()
     if isinstance(term, Apply):
+        if not term.args:  # half of all terms
+            return term
         args = tuple([fn(a, _NONE) for a in term.args])
-        return term if all(a is b for a, b in zip(args, term.args, strict=True)) else Apply(term.op, args)
+        return term if all(map(is_, args, term.args)) else Apply(term.op, args)
     if isinstance(term, Lambda):
         body = fn(term.body, frozenset(term.params))
         return term if body is term.body else Lambda(term.params, body)

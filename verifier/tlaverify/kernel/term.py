@@ -41,7 +41,9 @@ class Kind(Enum):
     BOUND = "bound"  # bound by a Bind or a Lambda, or a formal parameter
 
 
-_BOUND: Final = Kind.BOUND  # in Python 3.11, reading a member of an enum takes ten times as long
+# In Python 3.11, reading a member of an enum takes ten times as long as reading a global.
+_BOUND: Final = Kind.BOUND
+_BUILTIN: Final = Kind.BUILTIN
 
 
 class Symbol:
@@ -75,12 +77,12 @@ class Symbol:
         self.level: Final = level
         self.scope: Final = scope
         self.rigid: Final = rigid
-        self._hash: Final = hash((name, kind.value, arity, scope, rigid))
+        self._hash: Final = hash((name, arity, scope, rigid))
 
     @property
     def is_fresh(self) -> bool:
         """Whether ``binders.fresh`` made this variable.  No binder binds a fresh variable."""
-        return self.kind is Kind.BOUND and bool(self.scope)
+        return self.kind is _BOUND and bool(self.scope)
 
     def __hash__(self) -> int:
         return self._hash
@@ -388,12 +390,12 @@ def builtin(name: str, *args: Term) -> Apply:
 
 def is_builtin(term: object, name: str) -> TypeGuard[Apply]:
     """Whether ``term`` applies the built-in operator ``name``, with any number of arguments."""
-    return isinstance(term, Apply) and term.op.name == name and term.op.kind is Kind.BUILTIN
+    return isinstance(term, Apply) and term.op.name == name and term.op.kind is _BUILTIN
 
 
 def is_builtin_of(term: object, names: Container[str]) -> TypeGuard[Apply]:
     """Whether ``term`` applies a built-in operator that is in ``names``."""
-    return isinstance(term, Apply) and term.op.name in names and term.op.kind is Kind.BUILTIN
+    return isinstance(term, Apply) and term.op.name in names and term.op.kind is _BUILTIN
 
 
 def conjunction(terms: Sequence[Term]) -> Term:
