@@ -12,13 +12,12 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from loaded_modules import read_theorems
 
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Error, Proved, prove_trivial, verdict_on
-from tlaverify.language.semantics.load import load_module
-from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.result import result_for
 
 HERE = Path(__file__).parent
@@ -38,8 +37,7 @@ def false_ones() -> tuple[Obligation, ...]:
 
 def _obligations() -> Iterator[Obligation]:
     for path in sorted((HERE / "invalid").glob("*.tla")):
-        program = load_module(path)
-        for theorem in obligations_of(program.main, program):
+        for theorem in read_theorems(path):
             yield from (o for o in theorem.obligations if not o.omitted and prove_trivial(o) is None)
 
 

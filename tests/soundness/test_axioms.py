@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from loaded_modules import read_theorems
 
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.choices import choice_facts
@@ -44,11 +45,9 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.language.semantics.load import load_module
 from tlaverify.models.evaluate.evaluate import Interpretation, Operator, evaluate, truth
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.prepare import Prepared, prepare
 from tlaverify.obligations.recursion import IS_SEQUENCE, Specialiser
 
@@ -79,8 +78,7 @@ SEQUENCES: Final = [_value(builtin("<<>>", *row)) for row in _ROWS]
 
 @cache
 def obligations() -> tuple[Obligation, ...]:
-    programs = map(load_module, sorted(HERE.glob("*valid/*.tla")))
-    theorems = (t for p in programs for t in obligations_of(p.main, p))
+    theorems = (t for path in sorted(HERE.glob("*valid/*.tla")) for t in read_theorems(path))
     return tuple(o for t in theorems for o in t.obligations if not o.omitted)
 
 

@@ -16,12 +16,13 @@ from __future__ import annotations
 
 import os
 import re
-from functools import cache
+from functools import cache, lru_cache
 from itertools import product
 from pathlib import Path
 
 import pytest
 from asking import answer
+from loaded_modules import read_theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -39,7 +40,7 @@ from tlaverify.kernel.verdict import (
     prove_trivial,
 )
 from tlaverify.language.semantics.load import load_module
-from tlaverify.obligations.generate import TheoremObligations, generate, obligations_of
+from tlaverify.obligations.generate import TheoremObligations, generate
 from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import immediate_verdict
@@ -54,11 +55,7 @@ THOROUGH = {"z3": BUDGET, "cvc5": BUDGET}
 
 @cache
 def theorems(folder: str) -> tuple[TheoremObligations, ...]:
-    out: list[TheoremObligations] = []
-    for path in sorted((HERE / folder).glob("*.tla")):
-        program = load_module(path)
-        out.extend(obligations_of(program.main, program))
-    return tuple(out)
+    return tuple(t for path in sorted((HERE / folder).glob("*.tla")) for t in read_theorems(path))
 
 
 @cache
@@ -71,11 +68,16 @@ def meant_to_be_omitted() -> frozenset[str]:
     return frozenset(found)
 
 
+@lru_cache(256)  # most strategies give the same texts for an obligation
+def outcome(text: str, solver: str, budget: float, answers: SqliteCache) -> Outcome:
+    return answer(text, solver, budget, answers, Options().memory)
+
+
 def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: SqliteCache) -> Verdict:
     """The verdict on what the queries stand for; none is asked after one that is not unsat."""
     answered: list[tuple[Query, Outcome]] = []
     for query in queries:
-        said = answer(query.text, solver, budget, answers, Options().memory)
+        said = outcome(query.text, solver, budget, answers)
         if said.answer is Answer.ERROR:
             return Error(f"{solver}: {said.reason}")
         if said.answer is not Answer.UNSAT:

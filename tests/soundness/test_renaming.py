@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
+from loaded_modules import read_theorems
 from random_sequents import C, D, S, Sequents, U
 
 from tlaverify.encodings.horizon import within_horizon
@@ -42,10 +43,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.generate import obligations_of
-from tlaverify.obligations.prepare import prepare
+from tlaverify.obligations.prepare import Prepared, prepare
 from tlaverify.obligations.replace import terms_of
 
 pytestmark = pytest.mark.slow
@@ -112,6 +111,11 @@ def _terms(obligation: Obligation) -> Term:
     return builtin("<<>>", *terms_of((obligation.goal, *(h.statement for h in obligation.hypotheses))))
 
 
+def _content(obligation: Obligation) -> object:
+    """All that the changes below can affect."""
+    return obligation.goal, obligation.hypotheses, obligation.visible, obligation.definitions
+
+
 def changed(obligation: Obligation, change: Callable[[Term], Term]) -> Obligation:
     """The obligation with ``change`` applied to its statements and to the definitions that they use."""
     definitions = dict(obligation.definitions)
@@ -161,8 +165,10 @@ def first_order(obligation: Obligation) -> tuple[frozenset[Term], ...]:
     return normal(given.hypotheses), normal((given.goal,)), normal(axioms)
 
 
-def generated_names(obligation: Obligation, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The names of the bound variables that the program makes for the obligation."""
+def prepare_and_list_names(
+    obligation: Obligation, monkeypatch: pytest.MonkeyPatch
+) -> tuple[Prepared, list[str]]:
+    """The first-order form, and the names of the bound variables that the program makes for it."""
     names: dict[str, None] = {}
     make = Symbol.__init__
 
@@ -173,13 +179,13 @@ def generated_names(obligation: Obligation, monkeypatch: pytest.MonkeyPatch) -> 
 
     with monkeypatch.context() as patch:
         patch.setattr(Symbol, "__init__", spy)
-        prepare(obligation)
-    return list(names)
+        given = prepare(obligation)
+    return given, list(names)
 
 
 def corpus(name: str) -> Iterator[Obligation]:
-    for program in map(load_module, sorted(ROOT.glob(CORPUS[name]))):
-        found = [o for t in obligations_of(program.main, program) for o in t.obligations if not o.omitted]
+    for path in sorted(ROOT.glob(CORPUS[name])):
+        found = [o for t in read_theorems(path) for o in t.obligations if not o.omitted]
         yield from found[:: 1 + len(found) // PER_SPECIFICATION] if name == "specs" else found
 
 
@@ -194,12 +200,18 @@ def check_horizon(hypotheses: Sequence[Term]) -> bool:
 def test_the_first_order_form_and_its_instances_stay(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     differ = []
     for obligation in corpus(name):
-        names = ("x", *generated_names(obligation, monkeypatch)[:3])
-        variants = {n: changed(obligation, partial(renamed, first=n)) for n in names}
+        # A copy of the definitions has no cached results, in which no names would be generated.
+        uncached = replace(obligation, definitions=dict(obligation.definitions))
+        given, generated = prepare_and_list_names(uncached, monkeypatch)
+        variants = {n: changed(obligation, partial(renamed, first=n)) for n in ("x", *generated[:3])}
         variants |= {"definitions added": with_definitions(obligation), "inlined": inlined(obligation)}
-        expected = first_order(changed(obligation, partial(renamed, first=None)))
-        differ += [(obligation.id, how) for how, other in variants.items() if first_order(other) != expected]
-        given = prepare(obligation)
+        reference = changed(obligation, partial(renamed, first=None))
+        expected, seen = first_order(reference), [_content(reference)]
+        for how, other in variants.items():
+            if _content(other) not in seen:  # often a change finds nothing to rename, name or inline
+                seen.append(_content(other))
+                if first_order(other) != expected:
+                    differ.append((obligation.id, how))
         for sequent in split(given.hypotheses, given.goal, Splitting())[:1]:
             check_horizon(sequent.hypotheses)
     assert differ == []

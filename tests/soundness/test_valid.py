@@ -9,10 +9,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from loaded_modules import read_theorems
 
 from tlaverify.kernel.verdict import Proved
-from tlaverify.language.semantics.load import load_module
-from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run
 
@@ -22,7 +21,6 @@ VALID = sorted((Path(__file__).parent / "valid").glob("*.tla"))
 @pytest.mark.slow
 @pytest.mark.parametrize("path", VALID, ids=lambda p: p.stem)
 def test_proved(path: Path) -> None:
-    program = load_module(path)
-    todo = [o for t in obligations_of(program.main, program) for o in t.obligations]
+    todo = [o for t in read_theorems(path) for o in t.obligations]
     results = run(todo, Options()).results
     assert [r.id for r in results if not isinstance(r.verdict, Proved)] == []

@@ -148,6 +148,7 @@ def _load() -> None:
             name = ".".join(("tlaverify", *file.relative_to(place).with_suffix("").parts))
             if not name.endswith(("__init__", "__main__")) and "cluster" not in name:
                 importlib.import_module(name)
+    importlib.import_module("tlaverify.frontends.cli.main")._build_parser()
 
 
 def _run() -> NoReturn:

@@ -27,6 +27,7 @@ from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
 from tlaverify.solvers.schedule.cache import is_cacheable, is_reusable
 from tlaverify.solvers.z3_engine import Z3Engine
+from tlaverify.solvers.z3_library import load_library
 
 ANSWERS: Final = "SUITE_ANSWERS"
 
@@ -55,6 +56,14 @@ def _share_library() -> None:
     for name in _COMMON_LIBRARIES:
         load_module(name)
     _statements()
+
+
+def _start_z3() -> None:
+    """Z3 builds its tables of parameters and symbols in the first context.  This starts no thread."""
+    context = load_library().open()
+    context.execute("(set-option :smt.random_seed 0) (declare-const x Int) (assert (> x 0)) (check-sat)")
+    context.close()
+    load_library.cache_clear()  # the library stays loaded
 
 
 def _share_answers(engine_class: Any) -> None:
@@ -88,5 +97,6 @@ for _name in _ON_DEMAND:
     with suppress(ImportError):  # Windows lacks some
         import_module(_name)
 _share_library()
+_start_z3()
 _share_answers(Z3Engine)
 _share_answers(Cvc5Engine)

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
+from loaded_modules import read_program
 from nameless import nameless
 
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
@@ -46,7 +47,7 @@ def read_again(shown: str, names: NamesAt) -> Sequent:
 @pytest.mark.parametrize("path", MODULES, ids=lambda p: p.stem)
 @pytest.mark.slow
 def test_what_is_shown_is_what_is_to_be_proved(path: Path) -> None:
-    program = load_module(path)
+    program = read_program(path)
     theorems, _ = generate(program.main, program)
     obligations = [o for t in theorems for o in t.obligations if not o.refused]
     assert obligations

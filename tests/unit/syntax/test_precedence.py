@@ -62,15 +62,21 @@ def reference(tokens: list[str]) -> str:
     return climb(None)
 
 
+INFIXES = st.sampled_from(sorted(INFIX))
+PREFIXES = st.lists(st.sampled_from(sorted(PREFIX)), max_size=2)
+OPERANDS = st.sampled_from(["a", "b", "(c)"])
+POSTFIXES = st.lists(st.sampled_from(sorted(POSTFIX)), max_size=2)
+
+
 @st.composite
 def chains(draw: st.DrawFn) -> list[str]:
     tokens: list[str] = []
     for index in range(draw(st.integers(1, 5))):
         if index:
-            tokens.append(draw(st.sampled_from(sorted(INFIX))))
-        tokens += draw(st.lists(st.sampled_from(sorted(PREFIX)), max_size=2))
-        tokens.append(draw(st.sampled_from(["a", "b", "(c)"])))
-        tokens += draw(st.lists(st.sampled_from(sorted(POSTFIX)), max_size=2))
+            tokens.append(draw(INFIXES))
+        tokens += draw(PREFIXES)
+        tokens.append(draw(OPERANDS))
+        tokens += draw(POSTFIXES)
     return tokens
 
 
