@@ -45,7 +45,7 @@ def violations(source: str) -> Iterator[tuple[int, str]]:
         if not isinstance(node, ast.Call):
             continue
         called = _name(node.func, names)
-        passed = [_name(a, names) for a in node.args] if ast.unparse(node.func) in ("map", "partial") else []
+        passed = [_name(a, names) for a in node.args] if _passes_function(node) else []
         for name in (called, *passed):
             if name in INSTEAD:
                 yield node.lineno, f"{name}(...) may capture a variable: use kernel.binders.{INSTEAD[name]}"
@@ -71,9 +71,9 @@ def hypothesis_violations(source: str, file: Path) -> Iterator[tuple[int, str]]:
             called = kernel_name(node.func)
             if called in KERNEL_ONLY or (called == "Antecedent" and (node.args or node.keywords)):
                 yield node.lineno, f"{called}(...) bypasses the rules: use kernel.hypotheses"
-            if ast.unparse(node.func) in ("map", "partial") and kernel_name(node.args[0]) in KERNEL_ONLY:
+            if _passes_function(node) and kernel_name(node.args[0]) in KERNEL_ONLY:
                 yield node.lineno, "this constructor bypasses the rules: use kernel.hypotheses"
-            if "__new__" in ast.unparse(node.func) and any(kernel_name(a) in KERNEL_ONLY for a in node.args):
+            if any(kernel_name(a) in KERNEL_ONLY for a in node.args) and "__new__" in ast.unparse(node.func):
                 yield node.lineno, "__new__ bypasses the rules: use kernel.hypotheses"
         if isinstance(node, ast.expr) and any(name in COMPUTED for name in _assigned(node)):
             yield node.lineno, "only kernel.hypotheses computes when a hypothesis holds"
@@ -81,6 +81,10 @@ def hypothesis_violations(source: str, file: Path) -> Iterator[tuple[int, str]]:
             allowed = UNCHECKED_RULES.get(kernel_name(node))
             if allowed is not None and file.name not in allowed:
                 yield node.lineno, f"{kernel_name(node)} checks nothing: use Antecedent or Instantiation"
+
+
+def _passes_function(call: ast.Call) -> bool:
+    return isinstance(call.func, ast.Name) and call.func.id in ("map", "partial")
 
 
 def _assigned(node: ast.expr) -> list[object]:
