@@ -40,7 +40,7 @@ def _candidates() -> list[str]:
 def _symbols_in(library: Path) -> set[str]:
     """The symbols that end a text of the library: linkers keep one text for all that end alike."""
     found: set[str] = set()
-    for text in library.read_bytes().split(b"\0"):
+    for text in set(library.read_bytes().split(b"\0")):
         if _TEXT.fullmatch(text) and not _OF_CODE.match(text):
             symbol = _SYMBOL.search(text.decode())
             whole = symbol.group() if symbol else ""

@@ -15,6 +15,7 @@ from tlaverify.explain.counterexample.finite_search import (
 )
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.render.text import reading_lines
+from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import prove_trivial
 from tlaverify.language.semantics.load import load_module
@@ -270,3 +271,26 @@ def test_only_a_schema_of_the_library_is_known_to_hold(tmp_path: Path) -> None:
     program = load_module(tmp_path / "Schemas.tla")
     obligations = [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
     assert [o.step for o in obligations if find_counterexample(o) is not None] == ["Schemas!False"]
+
+
+RECURSION = r"""
+---- MODULE Recursion ----
+EXTENDS Integers
+RECURSIVE Sum(_)
+Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)
+THEOREM Linear == ASSUME NEW k \in Nat PROVE Sum(k) = k BY DEF Sum
+THEOREM Gauss == ASSUME NEW k \in Nat PROVE 2 * Sum(k) = k * (k + 1) BY DEF Sum
+THEOREM Deep == ASSUME NEW k \in Nat PROVE (IF k = 0 THEN 1 ELSE Sum(k + 110)) > 0 BY DEF Sum
+====
+"""
+
+
+def test_a_recursion_on_an_unknown_number_is_refuted(tmp_path: Path) -> None:
+    about = obligation(RECURSION, "Linear", tmp_path)
+    assert values(check(deeply(lambda: find_counterexample(about)), about)) == {"k": "2"}
+
+
+@pytest.mark.parametrize("name", ["Gauss", "Deep"])
+def test_a_recursion_that_is_cut_off_refutes_no_true_theorem(name: str, tmp_path: Path) -> None:
+    about = obligation(RECURSION, name, tmp_path)
+    assert deeply(lambda: find_counterexample(about)) is None

@@ -39,10 +39,11 @@ _VALUES: Final = ("IF", "'")
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
 
-_MAX_OPEN_CONDITIONS: Final = 200
-"""The deepest nesting of IFs whose conditions depend on the inputs.
+_MAX_SPECULATIVE_DEPTH: Final = 100
+"""The deepest nesting of IFs below one whose condition depends on the inputs.
 
-A recursion on a symbolic argument may never reach its base case, and would use up all steps.
+Both branches of that IF get all possible values.  So a recursion on n also descends from 0 to -1, -2 and so
+on.  Beyond this depth its value counts as undefined, which only affects the inputs that really get there.
 """
 
 _FORMULAS_PER_CHARGE: Final = 500
@@ -81,7 +82,7 @@ class Grounder:
         self._touching: dict[Term | Symbol, bool] = {}
         self._left = steps
         self._uncharged = 0
-        self._open_conditions = 0
+        self._speculative_depth = 0
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -232,12 +233,7 @@ class Grounder:
         if name == "'":
             return None if frame.following is None else self.value(args[0], env, frame.following)
         if name == "IF":
-            test = self.formula(args[0], env, frame)
-            if test.holds == TRUE:
-                return self.value(args[1], env, frame)
-            if test.fails == TRUE:
-                return self.value(args[2], env, frame)
-            return self._merge_branches(test, args, env, frame)
+            return self._conditional(args, env, frame)
         if name == "CASE":
             return case_of(self, args, env, frame)
         if name == "EXCEPT":
@@ -250,19 +246,22 @@ class Grounder:
             return self.strict(name, tuple(v for v in parts if isinstance(v, Value)))
         return construct(self, name, parts)
 
-    def _merge_branches(
-        self, test: Ternary, args: tuple[Term, ...], env: Env, frame: SymbolicFrame
-    ) -> Symbolic | None:
-        """The value of an IF whose condition depends on the inputs.  Raises TooLarge."""
-        if self._open_conditions == _MAX_OPEN_CONDITIONS:
-            self._left = -1  # callers treat this like the end of the steps, which it anticipates
-            raise TooLarge
-        self._open_conditions += 1
+    def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
+        """The value of an IF.  Raises TooLarge."""
+        test, depth = self.formula(args[0], env, frame), self._speculative_depth
+        if depth == _MAX_SPECULATIVE_DEPTH:
+            return None
+        if depth or TRUE not in (test.holds, test.fails):
+            self._speculative_depth += 1
         try:
+            if test.holds == TRUE:
+                return self.value(args[1], env, frame)
+            if test.fails == TRUE:
+                return self.value(args[2], env, frame)
             then, otherwise = self.value(args[1], env, frame), self.value(args[2], env, frame)
+            return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
         finally:
-            self._open_conditions -= 1
-        return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
+            self._speculative_depth = depth
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
