@@ -81,3 +81,12 @@ def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answe
 def test_a_step_lemma_may_spell_the_subscript_differently(tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone("Respelled", "Kept", tmp_path), "Kept", answers)
     assert proved and "[Next]_<<x, y>> => [Next]_vars" in proof, proof
+
+
+def test_no_generalisation_proves_a_false_claim_about_an_accumulator(
+    tmp_path: Path, answers: SqliteCache, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A counterexample would end the search before any strategy has run."""
+    monkeypatch.setattr("tlaverify.search.proof_search.prover.REFUTER", "")
+    proof, proved = found(alone("Ballots", "Lost", tmp_path), "Lost", answers)
+    assert not proved, proof
