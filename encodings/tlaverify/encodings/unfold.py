@@ -20,7 +20,7 @@ from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.work import at_most
-from tlaverify.obligations.expand import MAX_STEPS
+from tlaverify.obligations.prepare import MAX_STEPS
 from tlaverify.obligations.recursion import Axiom, Unfolding
 
 _MAX_INSTANCES: Final = 24
@@ -105,9 +105,8 @@ def _instance(statement: Term, values: tuple[Term, ...]) -> Fact:
 @lru_cache(512)  # all cases and encodings of an obligation need the same instances, as do its variants
 def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
     """The instance with its constants folded.  Raises OutOfWork."""
-    with at_most(
-        MAX_STEPS, "unfold a recursive definition"
-    ):  # the caller's budget must not depend on the cache
+    # A limit of its own, because the caller's budget must not depend on what is cached.
+    with at_most(MAX_STEPS, "unfold a recursive definition"):
         return rules.compute(_instance(statement, values))
 
 

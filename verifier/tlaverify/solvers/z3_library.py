@@ -53,15 +53,19 @@ def _prepare_arena() -> None:
     """
     if not hasattr(mmap, "MADV_HUGEPAGE"):
         return
-    libc = ctypes.CDLL(None)
-    libc.malloc.restype, libc.malloc.argtypes = ctypes.c_void_p, (ctypes.c_size_t,)
-    libc.free.restype, libc.free.argtypes = None, (ctypes.c_void_p,)
-    libc.madvise.argtypes = (ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int)
+    try:
+        libc = ctypes.CDLL(None)
+        malloc, free, madvise = libc.malloc, libc.free, libc.madvise
+    except (OSError, AttributeError):
+        return
+    malloc.restype, malloc.argtypes = ctypes.c_void_p, (ctypes.c_size_t,)
+    free.restype, free.argtypes = None, (ctypes.c_void_p,)
+    madvise.argtypes = (ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int)
     # After it has freed a large block, glibc takes blocks up to that size from the arena.
-    libc.free(libc.malloc(_ARENA_BYTES))
-    if block := libc.malloc(_ARENA_BYTES):
-        libc.madvise(block - block % mmap.PAGESIZE, _ARENA_BYTES, mmap.MADV_HUGEPAGE)
-        libc.free(block)
+    free(malloc(_ARENA_BYTES))
+    if block := malloc(_ARENA_BYTES):
+        madvise(block - block % mmap.PAGESIZE, _ARENA_BYTES, mmap.MADV_HUGEPAGE)
+        free(block)
 
 
 class Z3Library:

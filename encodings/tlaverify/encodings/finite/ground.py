@@ -40,10 +40,10 @@ _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
 
 _MAX_SPECULATIVE_DEPTH: Final = 100
-"""The deepest nesting of IFs below one whose condition depends on the inputs.
+"""The deepest nesting of IFs that test an argument with several possible values.
 
-Both branches of that IF get all possible values.  So a recursion on n also descends from 0 to -1, -2 and so
-on.  Beyond this depth its value counts as undefined, which only affects the inputs that really get there.
+Both branches get all these values, so a recursion on n also descends from 0 to -1, -2 and so on.  Beyond this
+depth its value counts as undefined.  That can hide a counterexample which needs so deep a recursion.
 """
 
 _FORMULAS_PER_CHARGE: Final = 500
@@ -238,10 +238,12 @@ class Grounder:
             return case_of(self, args, env, frame)
         if name == "EXCEPT":
             return except_at(self, args, env, frame)
-        found = [self.value(a, env, frame) for a in args]
-        if any(v is None for v in found):
-            return None
-        parts = [v for v in found if v is not None]
+        parts = []
+        for arg in args:
+            part = self.value(arg, env, frame)
+            if part is None:  # stop at once, or an endless F(n - 1) + F(n - 2) would branch at each level
+                return None
+            parts.append(part)
         if all(isinstance(v, Value) for v in parts):
             return self.strict(name, tuple(v for v in parts if isinstance(v, Value)))
         return construct(self, name, parts)
@@ -249,9 +251,9 @@ class Grounder:
     def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
         """The value of an IF.  Raises TooLarge."""
         test, depth = self.formula(args[0], env, frame), self._speculative_depth
-        if depth == _MAX_SPECULATIVE_DEPTH:
-            return None
-        if depth or TRUE not in (test.holds, test.fails):
+        if any(_is_choice(env.get(symbol), frame) for symbol in args[0].free):
+            if depth == _MAX_SPECULATIVE_DEPTH:
+                return None
             self._speculative_depth += 1
         try:
             if test.holds == TRUE:
@@ -378,3 +380,9 @@ class Grounder:
             definition = self.definitions.get(term.op)
             return definition is None or self.is_symbolic(definition.body)
         return kind in (Kind.VARIABLE, Kind.OPAQUE) or is_builtin(term, "'")
+
+
+def _is_choice(argument: object, frame: SymbolicFrame) -> bool:
+    """Whether an argument has been evaluated, and has several possible values."""
+    value = argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
+    return isinstance(value, Choice)
