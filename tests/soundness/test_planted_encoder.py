@@ -76,6 +76,14 @@ SOON = {
 """What is found soon; ``make soundness`` looks for all of them."""
 
 
+@pytest.fixture(autouse=True)
+def common_answers(run_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """All copies get the same theorems, and a mistake changes the text of only a few queries."""
+    monkeypatch.setenv(
+        "TLAVERIFY_ANSWERS", os.environ.get("TLAVERIFY_ANSWERS") or str(run_folder / "answers")
+    )
+
+
 def copy_with(mistake: Mistake, folder: Path) -> Path:
     """A source root whose encoder has the mistake."""
     root = folder / "root"
