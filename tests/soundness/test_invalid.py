@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import os
 import re
-from functools import cache, lru_cache
+from functools import cache
 from itertools import product
 from pathlib import Path
 
@@ -68,16 +68,11 @@ def meant_to_be_omitted() -> frozenset[str]:
     return frozenset(found)
 
 
-@lru_cache(256)  # most strategies give the same texts for an obligation
-def outcome(text: str, solver: str, budget: float, answers: SqliteCache) -> Outcome:
-    return answer(text, solver, budget, answers, Options().memory)
-
-
 def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: SqliteCache) -> Verdict:
     """The verdict on what the queries stand for; none is asked after one that is not unsat."""
     answered: list[tuple[Query, Outcome]] = []
     for query in queries:
-        said = outcome(query.text, solver, budget, answers)
+        said = answer(query.text, solver, budget, answers, Options().memory)
         if said.answer is Answer.ERROR:
             return Error(f"{solver}: {said.reason}")
         if said.answer is not Answer.UNSAT:
