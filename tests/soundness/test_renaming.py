@@ -200,7 +200,7 @@ def check_horizon(hypotheses: Sequence[Term]) -> bool:
 def test_the_first_order_form_and_its_instances_stay(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     differ = []
     for obligation in corpus(name):
-        # A copy of the definitions has no cached results, in which no names would be generated.
+        # A cached result would generate no names.  Nothing is cached for a copy of the definitions.
         uncached = replace(obligation, definitions=dict(obligation.definitions))
         given, generated = prepare_and_list_names(uncached, monkeypatch)
         variants = {n: changed(obligation, partial(renamed, first=n)) for n in ("x", *generated[:3])}

@@ -3,6 +3,7 @@
 Importing this module changes the process, and all that are forked from it:
 
 - The modules that the program imports on demand are loaded.
+- Z3 is loaded and initialised.
 - Each library module is read once, as in a language server.
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.

@@ -77,7 +77,7 @@ class Symbol:
         self.level: Final = level
         self.scope: Final = scope
         self.rigid: Final = rigid
-        self._hash: Final = hash((name, arity, scope, rigid))
+        self._hash: Final = hash((name, arity, scope, rigid))  # no kind: hashing an enum is slow
 
     @property
     def is_fresh(self) -> bool:
