@@ -39,12 +39,15 @@ _VALUES: Final = ("IF", "'")
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
 
-_MAX_SPECULATIVE_DEPTH: Final = 100
-"""The deepest nesting of IFs that test an argument with several possible values.
+_SPECULATIVE_DEPTH: Final = 100
+"""The allowed nesting of IFs that test an argument with several possible values, if all numbers are small.
 
 Both branches get all these values, so a recursion on n also descends from 0 to -1, -2 and so on.  Beyond this
 depth its value counts as undefined.  That can hide a counterexample which needs so deep a recursion.
 """
+_IFS_PER_CALL: Final = 3
+_MAX_SPECULATIVE_DEPTH: Final = 600
+"""A recursion on a larger number n may make n calls, each with a few IFs, up to this depth."""
 
 _FORMULAS_PER_CHARGE: Final = 500
 """A charge costs as much as a small formula, so the work for many is charged at once."""
@@ -82,7 +85,7 @@ class Grounder:
         self._touching: dict[Term | Symbol, bool] = {}
         self._left = steps
         self._uncharged = 0
-        self._speculative_depth = 0
+        self._depth_left: int | None = None  # None outside of speculative IFs
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -250,11 +253,12 @@ class Grounder:
 
     def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
         """The value of an IF.  Raises TooLarge."""
-        test, depth = self.formula(args[0], env, frame), self._speculative_depth
-        if any(_is_choice(env.get(symbol), frame) for symbol in args[0].free):
-            if depth == _MAX_SPECULATIVE_DEPTH:
+        test, outer = self.formula(args[0], env, frame), self._depth_left
+        tested = [_known_value(env.get(symbol), frame) for symbol in args[0].free]
+        if any(isinstance(value, Choice) for value in tested):
+            if outer == 0:
                 return None
-            self._speculative_depth += 1
+            self._depth_left = (outer or _estimate_depth(tested)) - 1
         try:
             if test.holds == TRUE:
                 return self.value(args[1], env, frame)
@@ -263,7 +267,7 @@ class Grounder:
             then, otherwise = self.value(args[1], env, frame), self.value(args[2], env, frame)
             return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
         finally:
-            self._speculative_depth = depth
+            self._depth_left = outer
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
@@ -382,7 +386,13 @@ class Grounder:
         return kind in (Kind.VARIABLE, Kind.OPAQUE) or is_builtin(term, "'")
 
 
-def _is_choice(argument: object, frame: SymbolicFrame) -> bool:
-    """Whether an argument has been evaluated, and has several possible values."""
-    value = argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
-    return isinstance(value, Choice)
+def _known_value(argument: object, frame: SymbolicFrame) -> object:
+    """The value of an argument; None if it has not been evaluated."""
+    return argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
+
+
+def _estimate_depth(arguments: Sequence[object]) -> int:
+    """The nesting of IFs that is allowed for a recursion that starts with these values."""
+    possible = [v for a in arguments for v in (a.items if isinstance(a, Choice) else (a,))]
+    largest = max((abs(v) for v in possible if isinstance(v, int)), default=0)
+    return min(max(_SPECULATIVE_DEPTH, _IFS_PER_CALL * (largest + 1)), _MAX_SPECULATIVE_DEPTH)
