@@ -10,11 +10,14 @@ equivalent, because everything that is left out is itself a hypothesis.
 from __future__ import annotations
 
 from collections.abc import Container, Set
+from functools import lru_cache
 
 from tlaverify.kernel.rewrite import canonical, conjuncts, map_parts
 from tlaverify.kernel.term import Bind, Binder, Term, builtin, conjunction, is_builtin
 
 _TRUE = builtin("TRUE")
+_canonical = lru_cache(256)(canonical)
+"""Each round of discharging, and each case of an obligation, looks up mostly the same hypotheses."""
 
 
 class AlphaSet(Container[Term]):
@@ -22,10 +25,10 @@ class AlphaSet(Container[Term]):
 
     def __init__(self, formulas: Set[Term]) -> None:
         self._formulas = formulas
-        self._quantified = frozenset(canonical(f) for f in formulas if isinstance(f, Bind))
+        self._quantified = frozenset(_canonical(f) for f in formulas if isinstance(f, Bind))
 
     def __contains__(self, t: object) -> bool:
-        return t in self._formulas or (isinstance(t, Bind) and canonical(t) in self._quantified)
+        return t in self._formulas or (isinstance(t, Bind) and _canonical(t) in self._quantified)
 
 
 def discharge(t: Term, known: Container[Term]) -> Term:

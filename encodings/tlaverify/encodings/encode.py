@@ -159,15 +159,27 @@ def _encoding() -> Iterator[None]:
 def _sequents(work: _Work, strategy: str) -> list[OpenSequent]:
     """The sequents to prove under a strategy.  Raises Unsupported or OutOfWork."""
     if strategy not in work.sequents:
-        s, given = _STRATEGIES[strategy], work.prepared
-        if isinstance(given, OutOfWork):
-            raise given
-        unfolds = s.options == _DEF and not s.splitting.by_conjunct
-        with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
-            goals = split(given.hypotheses, given.goal, s.splitting, given.recursive if unfolds else ())
+        s = _STRATEGIES[strategy]
+        goals = _split_once(work, s.splitting, unfolds=s.options == _DEF and not s.splitting.by_conjunct)
         work.sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
         check_first_order(t for g in work.sequents[strategy] for t in (*g.hypotheses, g.goal))
     return work.sequents[strategy]
+
+
+def _split_once(work: _Work, splitting: Splitting, *, unfolds: bool) -> list[OpenSequent]:
+    """Split the obligation, unless another strategy has done it in the same way.  Raises OutOfWork.
+
+    unfolds  whether recursive definitions get instances for single terms, instead of universal axioms.
+    """
+    given = work.prepared
+    if isinstance(given, OutOfWork):
+        raise given
+    recursive = given.recursive if unfolds else ()
+    key = splitting, bool(recursive)
+    if key not in work.splits:
+        with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
+            work.splits[key] = split(given.hypotheses, given.goal, splitting, recursive)
+    return work.splits[key]
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,12 +187,14 @@ class _Work:
     """Intermediate results that the encodings of one obligation share.
 
     prepared  its first-order form, or the error.
+    splits    the results of ``split``, by splitting and by whether it unfolded recursive definitions.
     sequents  by strategy.
     scripts   by options, sequent, which of its hypotheses are stated, and whether only numbers are.
     """
 
     obligation: Obligation
     prepared: Prepared | OutOfWork
+    splits: dict[tuple[Splitting, bool], list[OpenSequent]]
     sequents: dict[str, list[OpenSequent]]
     scripts: dict[tuple[FormOptions, OpenSequent, Stating, bool], list[str]]
 
@@ -201,7 +215,7 @@ def _work_for(obligation: Obligation) -> _Work:
                 _prefixes.popitem()[1].clear()
             assertion_of.cache_clear()
             smt.forget()
-        _latest[:] = [_Work(obligation, _prepared(obligation), {}, {})]
+        _latest[:] = [_Work(obligation, _prepared(obligation), splits={}, sequents={}, scripts={})]
     return _latest[0]
 
 

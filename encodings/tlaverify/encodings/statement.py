@@ -74,7 +74,7 @@ def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:
     kept = list(statements)
     if not any(s.multiplies for s in kept):
         return kept
-    return [SmtAssertion(e) for e in normalize([s.assertion for s in kept])]
+    return [assertion_of(e) for e in normalize([s.assertion for s in kept])]
 
 
 def _symbols(expression: Expr) -> frozenset[str]:

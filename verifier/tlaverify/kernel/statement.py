@@ -8,7 +8,7 @@ from enum import Enum
 from typing import Final
 
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
-from tlaverify.kernel.term import Bound, Kind, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Bound, Kind, LetDef, Symbol, Term
 
 _FIELDS: Final = {
     kind: tuple(f.name for f in fields(kind) if f.compare) for kind in (Definition, Hypothesis, New, Sequent)
@@ -87,6 +87,14 @@ def _digest(lines: list[str]) -> str:
     return hashlib.sha256("\n".join(lines).encode("utf-8", "surrogatepass")).hexdigest()
 
 
+def _write_symbol(symbol: Symbol, defined: dict[Symbol, None]) -> str:
+    """The line for a symbol.  A defined symbol is added to ``defined``."""
+    if symbol.kind is Kind.DEFINED:
+        defined[symbol] = None
+    kind = f"{symbol.kind.value} {symbol.arity} {int(symbol.level)} {int(symbol.rigid)}"
+    return f"{kind} {symbol.name!r} {symbol.scope!r}"
+
+
 def _written(value: object, symbols: dict[Symbol, None]) -> list[str]:
     """``value`` in prefix form: one node per line, with the number of its parts.  It is injective.
 
@@ -97,11 +105,12 @@ def _written(value: object, symbols: dict[Symbol, None]) -> list[str]:
     while todo:  # no recursion: terms may be deep
         node = todo.pop()
         match node:
+            case Apply():  # most nodes: this case only saves time
+                out += ("Apply 2", _write_symbol(node.op, symbols), f"tuple {len(node.args)}")
+                todo += node.args[::-1]
+                continue
             case Symbol():
-                if node.kind is Kind.DEFINED:
-                    symbols[node] = None
-                kind = f"{node.kind.value} {node.arity} {int(node.level)} {int(node.rigid)}"
-                out.append(f"{kind} {node.name!r} {node.scope!r}")
+                out.append(_write_symbol(node, symbols))
                 continue
             case Term() | Bound() | LetDef():
                 parts = node.__reduce__()[1]
