@@ -42,7 +42,7 @@ They test caches, compare runs or need slow queries.
 # without it half of a start is spent on compiling the same files again.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
-gc.set_threshold(100_000)  # as in the installed command
+gc.set_threshold(2_000_000)  # ``collected_garbage`` is enough for all but the longest tests
 settings.register_profile(
     "no clock", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )

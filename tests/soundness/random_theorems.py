@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import cache
 from typing import Final
 
 from hypothesis import strategies as st
@@ -450,6 +451,7 @@ class Theorems:
     open: int
 
 
+@cache  # Hypothesis takes longer to validate a new strategy than to draw from it
 @st.composite
 def _expression(draw: st.DrawFn, kind: str, depth: int, env: Env, here: frozenset[str]) -> str:
     """An expression, mostly of ``kind``, over the names ``here`` and the bound variables of ``env``."""
@@ -461,6 +463,7 @@ def _expression(draw: st.DrawFn, kind: str, depth: int, env: Env, here: frozense
     return draw(_filled(draw(st.sampled_from(_possible(kind, here))), depth, env, here))
 
 
+@cache
 @st.composite
 def _filled(draw: st.DrawFn, shape: str, depth: int, env: Env, here: frozenset[str]) -> str:
     """The shape with expressions for its kinds."""

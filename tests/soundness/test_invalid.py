@@ -26,6 +26,7 @@ from loaded_modules import read_theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (
     Answer,
@@ -81,6 +82,13 @@ def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: Sqlit
     return prove(answered, "") or Unknown("")
 
 
+def queries_or_verdict(obligation: Obligation, strategy: str) -> tuple[Query, ...] | Verdict:
+    try:
+        return immediate_verdict(obligation) or encode(obligation, strategy)
+    except NotApplicable as problem:
+        return Unknown(str(problem))
+
+
 def verdicts(
     found: tuple[TheoremObligations, ...],
     strategies: tuple[str, ...],
@@ -88,16 +96,12 @@ def verdicts(
     budgets: dict[str, float],
 ) -> dict[tuple[str, str], dict[str, Verdict]]:
     """By strategy and solver, and then by obligation.  The strategies share their work on an obligation."""
+    # Encode first: each new solver context would push the encoder out of the processor's caches.
+    encoded = [(o, s, queries_or_verdict(o, s)) for t in found for o in t.obligations for s in strategies]
     out: dict[tuple[str, str], dict[str, Verdict]] = {way: {} for way in product(strategies, budgets)}
-    for obligation, strategy in product((o for t in found for o in t.obligations), strategies):
-        known = immediate_verdict(obligation)
-        queries: tuple[Query, ...] = ()
-        try:
-            queries = () if known else encode(obligation, strategy)
-        except NotApplicable as problem:
-            known = Unknown(str(problem))
-        for solver, budget in budgets.items():
-            out[strategy, solver][obligation.id] = known or proof(queries, solver, budget, answers)
+    for (obligation, strategy, made), (solver, budget) in product(encoded, budgets.items()):
+        verdict = proof(made, solver, budget, answers) if isinstance(made, tuple) else made
+        out[strategy, solver][obligation.id] = verdict
     return out
 
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import lru_cache, partial
 from itertools import chain, count
 from pathlib import Path
 from typing import Any, Final
@@ -155,8 +155,13 @@ def inlined(obligation: Obligation) -> Obligation:
     return replace(out, visible=obligation.visible)
 
 
+@lru_cache(256)  # the variants of an obligation have most formulas in common
+def named_by_depth(term: Term) -> Term:
+    return renamed(term, None)
+
+
 def normal(formulas: Iterable[Any]) -> frozenset[Term]:
-    return frozenset(renamed(getattr(f, "term", f), None) for f in formulas)
+    return frozenset(named_by_depth(getattr(f, "term", f)) for f in formulas)
 
 
 def first_order(obligation: Obligation) -> tuple[frozenset[Term], ...]:

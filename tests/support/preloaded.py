@@ -28,7 +28,7 @@ import sysconfig
 import tempfile
 import traceback
 from pathlib import Path
-from typing import Final, NoReturn
+from typing import Any, Final, NoReturn
 
 CLIENT: Final = """\
 #!{python} -IS
@@ -149,6 +149,10 @@ def _load() -> None:
             if not name.endswith(("__init__", "__main__")) and "cluster" not in name:
                 importlib.import_module(name)
     importlib.import_module("tlaverify.frontends.cli.main")._build_parser()
+    # The program's files do not change during a run of the suite, so their digests are computed once.
+    identity: Any = importlib.import_module("tlaverify.solvers.schedule.identity")
+    identity._content = functools.cache(identity._content)
+    identity.program_identity.__wrapped__()
 
 
 def _run() -> NoReturn:

@@ -7,6 +7,7 @@ Importing this module changes the process, and all that are forked from it:
 - Each library module is read once, as in a language server.
 - While the variable ``ANSWERS`` names a folder, a solver gets each request once.  Many tests prove steps of
   the same few modules.  The folder lasts for one run of the suite, so all answers are the real solvers'.
+  An answer that needed less than half of its budget also serves requests with other ample budgets.
 
 The installed command never imports it.
 """
@@ -16,13 +17,15 @@ from __future__ import annotations
 import os
 import pickle
 import threading
+from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.encodings.lemmas import _statements
-from tlaverify.kernel.verdict import Outcome
+from tlaverify.kernel.verdict import Cause, Outcome
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.solvers.cvc5_engine import Cvc5Engine
 from tlaverify.solvers.request import Request, request_key
@@ -67,28 +70,45 @@ def _start_z3() -> None:
     load_library.cache_clear()  # the library stays loaded
 
 
+def _finished_within(outcome: Outcome, budget: int) -> bool:
+    """Whether the solver stopped by itself, well before it reached ``budget``."""
+    return outcome.cause is not Cause.BUDGET and 0 < 2 * outcome.resources < budget
+
+
+def _read_outcome(file: Path) -> Outcome | None:
+    try:
+        outcome: Outcome = pickle.loads(file.read_bytes())
+    except FileNotFoundError:
+        return None
+    return outcome
+
+
+def _write_outcome(file: Path, outcome: Outcome) -> None:
+    unfinished = file.with_suffix(f".{os.getpid()}-{threading.get_ident()}")
+    unfinished.write_bytes(pickle.dumps(outcome))
+    unfinished.replace(file)
+
+
 def _share_answers(engine_class: Any) -> None:
-    ask = engine_class.ask
+    ask: Callable[[Any, Request], Outcome] = engine_class.ask
 
     def ask_once(engine: Any, request: Request) -> Outcome:
-        outcome: Outcome
         folder = os.environ.get(ANSWERS)
         if not folder or request.shared:  # in a shared context, the earlier queries matter too
-            outcome = ask(engine, request)
-            return outcome
+            return ask(engine, request)
         # Files need no connection, which a forked process could not keep.
-        file = Path(folder, request_key(request, engine._driver, engine.version))
-        with suppress(FileNotFoundError):
-            outcome = pickle.loads(file.read_bytes())
-            if is_reusable(outcome, engine._driver.name, engine.version, request.timeout):
-                if isinstance(engine, Z3Engine) and engine._shared is not None:
-                    engine._library.run(engine._end_sharing)  # as the real request would
-                return outcome
+        key = request_key(replace(request, budget=0), engine._driver, engine.version)
+        any_budget, this_budget = Path(folder, key), Path(folder, f"{key}-{request.budget}")
+        known = _read_outcome(any_budget)
+        if known is None or not _finished_within(known, request.budget):
+            known = _read_outcome(this_budget)
+        if known is not None and is_reusable(known, engine._driver.name, engine.version, request.timeout):
+            if isinstance(engine, Z3Engine) and engine._shared is not None:
+                engine._library.run(engine._end_sharing)  # as the real request would
+            return known
         outcome = ask(engine, request)
         if is_cacheable(outcome):
-            unfinished = file.with_suffix(f".{os.getpid()}-{threading.get_ident()}")
-            unfinished.write_bytes(pickle.dumps(outcome))
-            unfinished.replace(file)
+            _write_outcome(any_budget if _finished_within(outcome, request.budget) else this_budget, outcome)
         return outcome
 
     engine_class.ask = ask_once

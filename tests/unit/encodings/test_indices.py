@@ -5,6 +5,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Callable, Mapping
 from functools import cache
+from itertools import product
 from random import Random
 
 import pytest
@@ -55,30 +56,38 @@ def formula(rng: Random, depth: int, tests: list[Expr]) -> Expr:
     return smt.exists(bound, smt.conj((*guards, body)))
 
 
-def value(e: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -> int:
-    def quantified(bound: tuple[Expr, ...], known: Mapping[Expr, int]) -> int:
-        if not bound:
-            return value(e.args[0], known, meaning)
-        cases = (quantified(bound[1:], {**known, bound[0]: x}) for x in RANGES[bound[0].sort])
-        return all(cases) if e.op is smt.FORALL else any(cases)
+def value(whole: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -> int:
+    """Evaluate each subformula once for the same values of its free variables."""
+    done: dict[tuple[object, ...], int] = {}
 
-    args = (value(a, variables, meaning) for a in e.args)
-    match e.op:
-        case smt.VARIABLE:
-            return variables[e]
-        case smt.LITERAL:
-            return e == smt.TRUE if e.sort == BOOL else int(e.name)
-        case smt.FORALL | smt.EXISTS:
-            return quantified(e.bound, variables)
-        case smt.APPLY:
-            return meaning(e.name, e.sort, *args)
-        case smt.ITE:
-            return value(e.args[1] if next(args) else e.args[2], variables, meaning)
-        case smt.AND:
-            return all(args)
-        case smt.OR:
-            return any(args)
-    return OPERATORS[e.op.text](*args)
+    def of(e: Expr, known: Mapping[Expr, int]) -> int:
+        key = e, *[known[x] for x in e.free]
+        if key not in done:
+            done[key] = compute(e, known)
+        return done[key]
+
+    def compute(e: Expr, known: Mapping[Expr, int]) -> int:
+        args = (of(a, known) for a in e.args)
+        match e.op:
+            case smt.VARIABLE:
+                return known[e]
+            case smt.LITERAL:
+                return e == smt.TRUE if e.sort == BOOL else int(e.name)
+            case smt.FORALL | smt.EXISTS:
+                rows = product(*(RANGES[x.sort] for x in e.bound))
+                cases = (of(e.args[0], {**known, **dict(zip(e.bound, row, strict=True))}) for row in rows)
+                return all(cases) if e.op is smt.FORALL else any(cases)
+            case smt.APPLY:
+                return meaning(e.name, e.sort, *args)
+            case smt.ITE:
+                return of(e.args[1] if next(args) else e.args[2], known)
+            case smt.AND:
+                return all(args)
+            case smt.OR:
+                return any(args)
+        return OPERATORS[e.op.text](*args)
+
+    return of(whole, variables)
 
 
 @pytest.mark.slow

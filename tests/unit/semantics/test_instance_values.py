@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,7 @@ from tlaverify.models.evaluate.values import Undefined, Value
 LIBRARY = KnownModules()
 
 
+@cache  # Hypothesis validates each new strategy
 @st.composite
 def numbers(draw: st.DrawFn, depth: int, primes: bool, bound: tuple[str, ...]) -> str:
     leaves = ["0", "1", "2", "c", "x", "y", *bound] + (["x'", "y'", "(x + y)'"] if primes else [])
@@ -36,6 +38,7 @@ def numbers(draw: st.DrawFn, depth: int, primes: bool, bound: tuple[str, ...]) -
     return draw(st.sampled_from([*choices, draw(st.sampled_from(leaves))]))
 
 
+@cache
 @st.composite
 def formulas(draw: st.DrawFn, depth: int, primes: bool, bound: tuple[str, ...]) -> str:
     left, right = (draw(numbers(max(depth - 1, 0), primes, bound)) for _ in range(2))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -83,6 +84,7 @@ INFIX = [
 FIELDS = [Str("f"), Str("IN"), Str("WF_x"), Str("1")]
 
 
+@cache  # Hypothesis validates each new strategy
 @st.composite
 def terms(draw: st.DrawFn, depth: int = 4, scope: tuple[Symbol, ...] = (), level: int = 2) -> Term:
     """Expressions without sense; ``level`` is 0 under a prime, 2 where there may be primes."""
