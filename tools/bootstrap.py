@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import venv
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -75,13 +76,16 @@ def main(group: str) -> None:
     if not works():
         print(f"making {VENV.name} with Python {sys.version.split()[0]}", flush=True)
         venv.create(VENV, with_pip=True, clear=VENV.exists())
-    if group == "dev":
-        install("--constraint", "requirements/dev.txt", "uv")
-    install(*(part for name in GROUPS[group] for part in ("-r", name)))
-    install("--no-deps", "--no-build-isolation", "--editable", ".")
-    run("-m", "compileall", "-q", *SOURCES)  # else each process does it, where Python may not write bytecode
-    if group == "dev":
-        run("tools/schemas.py")
+    with ThreadPoolExecutor(1) as background:
+        download = None
+        if group == "dev":
+            download = background.submit(run, "tools/schemas.py")  # it only needs pip, and is slow
+            install("--constraint", "requirements/dev.txt", "uv")
+        install(*(part for name in GROUPS[group] for part in ("-r", name)))
+        install("--no-deps", "--no-build-isolation", "--editable", ".")
+        run("-m", "compileall", "-q", *SOURCES)  # else each process does it, if it may not write bytecode
+        if download:
+            download.result()
     stamp.write_text(digest(group), encoding="utf-8")
 
 

@@ -12,6 +12,7 @@ import ast
 import re
 import sys
 from collections.abc import Iterator
+from functools import lru_cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -30,18 +31,22 @@ UNCHECKED_RULES = {
 """The kernel's functions that check no side condition, with the files of ``obligations/`` that need them."""
 
 
+@lru_cache(1)
+def _list_nodes(source: str) -> tuple[ast.AST, ...]:
+    return tuple(ast.walk(ast.parse(source)))
+
+
 def violations(source: str) -> Iterator[tuple[int, str]]:
     """The line and a message for each violation in the text of a Python module."""
-    tree = ast.parse(source)
     names: dict[str, str] = {}
-    for node in ast.walk(tree):
+    for node in _list_nodes(source):
         if isinstance(node, ast.ImportFrom):
             names |= {a.asname or a.name: a.name for a in node.names if node.module == TERMS}
         if isinstance(node, ast.Import | ast.ImportFrom):
             package = f"{node.module}." if isinstance(node, ast.ImportFrom) else ""
             if any(package + a.name == TERMS for a in node.names):
                 yield node.lineno, f"import names from {TERMS}, not the module"
-    for node in ast.walk(tree):
+    for node in _list_nodes(source):
         if not isinstance(node, ast.Call):
             continue
         called = _name(node.func, names)
@@ -55,9 +60,8 @@ def violations(source: str) -> Iterator[tuple[int, str]]:
 
 def hypothesis_violations(source: str, file: Path) -> Iterator[tuple[int, str]]:
     """The line and a message for each place in the text of ``file`` that could forge a hypothesis."""
-    tree = ast.parse(source)
     imported: dict[str, str] = {}
-    for node in ast.walk(tree):
+    for node in _list_nodes(source):
         if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("tlaverify.kernel"):
             imported |= {a.asname or a.name: a.name for a in node.names}
 
@@ -66,7 +70,7 @@ def hypothesis_violations(source: str, file: Path) -> Iterator[tuple[int, str]]:
             return node.attr
         return imported.get(node.id, "") if isinstance(node, ast.Name) else ""
 
-    for node in ast.walk(tree):
+    for node in _list_nodes(source):
         if isinstance(node, ast.Call):
             called = kernel_name(node.func)
             if called in KERNEL_ONLY or (called == "Antecedent" and (node.args or node.keywords)):
