@@ -91,35 +91,47 @@ def test_a_mutant_fails_just_where_it_is_false(mutant, name, key, original, tmp_
     assert failing(file, original, full_budget, answers) == set(mutant[key])
 
 
+FALSE_STEPS = {
+    **{m["id"]: (MODULES[0], m, m["fails"]) for m in MUTANTS if m["fails"]},
+    **{f"auto-{m['id']}": (MODULES[1], m, m["auto"]) for m in MUTANTS if m["auto"]},
+    **{f"garble-{g['id']}": (MODULES[0], g, g["steps"]) for g in GARBLES if g["expect"] == "fails"},
+}
+"""For each mutant and garble: a module, the edit, and the steps that must lose their proofs."""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("mutant", [m for m in MUTANTS if m["fails"]], ids=lambda m: m["id"])
-def test_the_false_steps_of_a_mutant_are_not_proved(mutant, tmp_path):
-    """The part of the previous test that CI runs, with a budget that suffices for the original steps."""
-    file, _ = edited(tmp_path, MODULES[0], mutant)
-    steps = {f"{file.stem}!{step}" for step in mutant["fails"]}
+@pytest.mark.parametrize(("name", "edit", "false"), FALSE_STEPS.values(), ids=FALSE_STEPS)
+def test_the_false_steps_of_a_mutant_are_not_proved(name, edit, false, tmp_path):
+    """The part of the drills that CI runs, with a budget that suffices for the original steps."""
+    file, _ = edited(tmp_path, name, edit)
+    steps = {f"{name}!{step}" for step in false}
     results = run([o for o in obligations(file) if o.step in steps], QUICK).results
     assert {r.step for r in results if isinstance(r.verdict, Unknown)} == steps
 
 
 @pytest.mark.slow
 def test_the_original_steps_are_proved_with_that_budget():
-    steps = {f"{MODULES[0]}!{step}" for mutant in MUTANTS for step in mutant["fails"]}
-    results = run([o for o in obligations(SPECS / f"{MODULES[0]}.tla") if o.step in steps], QUICK).results
+    steps = {f"{name}!{step}" for name, _, false in FALSE_STEPS.values() for step in false}
+    todo = [o for name in MODULES for o in obligations(SPECS / f"{name}.tla") if o.step in steps]
+    results = run(todo, QUICK).results
     assert {r.step for r in results} == steps
     assert [r.id for r in results if not r.proved] == []
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("garble", GARBLES, ids=lambda g: g["id"])
-def test_a_garble_is_reported_at_its_own_place(garble, original, tmp_path, full_budget, answers):
+@pytest.mark.parametrize("garble", [g for g in GARBLES if g["expect"] == "refused"], ids=lambda g: g["id"])
+def test_an_unreadable_garble_is_refused_at_its_own_line(garble, tmp_path):
     file, first = edited(tmp_path, MODULES[0], garble)
-    if garble["expect"] == "refused":
-        with pytest.raises(DiagnosticError) as caught:
-            obligations(file)
-        lines = {d.annotations[0].place.line - first for d in caught.value.diagnostics[:1]}
-        assert lines <= set(garble["at"])
-    else:
-        assert failing(file, original, full_budget, answers) == set(garble.get("steps", []))
+    with pytest.raises(DiagnosticError) as caught:
+        obligations(file)
+    lines = {d.annotations[0].place.line - first for d in caught.value.diagnostics[:1]}
+    assert lines <= set(garble["at"])
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("garble", [g for g in GARBLES if g["expect"] != "refused"], ids=lambda g: g["id"])
+def test_a_garble_is_reported_at_its_own_place(garble, original, tmp_path, full_budget, answers):
+    file, _ = edited(tmp_path, MODULES[0], garble)
+    assert failing(file, original, full_budget, answers) == set(garble.get("steps", []))
 
 
 def test_the_scan_itself_is_refused(tmp_path):

@@ -70,7 +70,7 @@ def missing(loaded: str, tmp_path: Path):  # type: ignore[no-untyped-def]
     return explain
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_facts_that_do_not_hold_are_not_suggested(missing) -> None:  # type: ignore[no-untyped-def]
     found = missing("Advice", FACTS)
     assert [found[name] for name in ("ByBad", "ByOnBad", "Steps!<1>2", "ByNever")] == [None] * 4

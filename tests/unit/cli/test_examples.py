@@ -23,10 +23,10 @@ TIMES = re.compile(r",? +\d+\.\d+ s( \(solvers \d+\.\d+ s\))?$", re.MULTILINE)
 IN_EMPTY_FOLDER = [
     pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 0], marks=pytest.mark.slow),
     pytest.param("docs/tutorial.md", "", [0, 10, 0, 0, 0, 10]),
-    pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.drill),
+    pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.slow),
     pytest.param("docs/inductive.md", "", [10, 0, 0, 10]),
     pytest.param("docs/from-tlc.md", "", [0, 0]),
-    pytest.param("docs/infer.md", "", [10, 0, 0, 10, 11, 0], marks=pytest.mark.drill),
+    pytest.param("docs/infer.md", "", [10, 0, 0, 10, 11, 0], marks=pytest.mark.slow),
     pytest.param("docs/stability.md", "", [11], marks=pytest.mark.drill),
 ]
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
