@@ -56,12 +56,20 @@ def formula(rng: Random, depth: int, tests: list[Expr]) -> Expr:
     return smt.exists(bound, smt.conj((*guards, body)))
 
 
+@cache
+def variables_in(e: Expr) -> frozenset[Expr]:
+    """The free variables, computed without the program's ``Expr.free``."""
+    if e.op is smt.VARIABLE:
+        return frozenset([e])
+    return frozenset[Expr]().union(*map(variables_in, e.args)).difference(e.bound)
+
+
 def value(whole: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -> int:
     """Evaluate each subformula once for the same values of its free variables."""
     done: dict[tuple[object, ...], int] = {}
 
     def of(e: Expr, known: Mapping[Expr, int]) -> int:
-        key = e, *[known[x] for x in e.free]
+        key = e, *[known[x] for x in variables_in(e)]
         if key not in done:
             done[key] = compute(e, known)
         return done[key]

@@ -46,8 +46,11 @@ Both branches get all these values, so a recursion on n also descends from 0 to 
 depth its value counts as undefined.  That can hide a counterexample which needs so deep a recursion.
 """
 _IFS_PER_CALL: Final = 3
-_MAX_SPECULATIVE_DEPTH: Final = 600
-"""A recursion on a larger number n may make n calls, each with a few IFs, up to this depth."""
+_MAX_LINEAR_IFS: Final = 600
+"""A recursion on a larger number n may go deeper, but only for n calls in all, and at most this many IFs.
+
+A recursion that branches would take exponential time there.
+"""
 
 _FORMULAS_PER_CHARGE: Final = 500
 """A charge costs as much as a small formula, so the work for many is charged at once."""
@@ -85,7 +88,8 @@ class Grounder:
         self._touching: dict[Term | Symbol, bool] = {}
         self._left = steps
         self._uncharged = 0
-        self._depth_left: int | None = None  # None outside of speculative IFs
+        self._speculative_depth = 0
+        self._linear_ifs_left = 0
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -253,12 +257,15 @@ class Grounder:
 
     def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
         """The value of an IF.  Raises TooLarge."""
-        test, outer = self.formula(args[0], env, frame), self._depth_left
+        test, depth = self.formula(args[0], env, frame), self._speculative_depth
         tested = [_known_value(env.get(symbol), frame) for symbol in args[0].free]
         if any(isinstance(value, Choice) for value in tested):
-            if outer == 0:
+            if depth == 0:
+                self._linear_ifs_left = _estimate_linear_ifs(tested)
+            if depth >= _SPECULATIVE_DEPTH and self._linear_ifs_left <= 0:
                 return None
-            self._depth_left = (outer or _estimate_depth(tested)) - 1
+            self._linear_ifs_left -= 1
+            self._speculative_depth += 1
         try:
             if test.holds == TRUE:
                 return self.value(args[1], env, frame)
@@ -267,7 +274,7 @@ class Grounder:
             then, otherwise = self.value(args[1], env, frame), self.value(args[2], env, frame)
             return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
         finally:
-            self._depth_left = outer
+            self._speculative_depth = depth
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
@@ -391,8 +398,8 @@ def _known_value(argument: object, frame: SymbolicFrame) -> object:
     return argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
 
 
-def _estimate_depth(arguments: Sequence[object]) -> int:
-    """The nesting of IFs that is allowed for a recursion that starts with these values."""
+def _estimate_linear_ifs(arguments: Sequence[object]) -> int:
+    """The number of IFs that a recursion without branching may need if it starts with these values."""
     possible = [v for a in arguments for v in (a.items if isinstance(a, Choice) else (a,))]
     largest = max((abs(v) for v in possible if isinstance(v, int)), default=0)
-    return min(max(_SPECULATIVE_DEPTH, _IFS_PER_CALL * (largest + 1)), _MAX_SPECULATIVE_DEPTH)
+    return min(_IFS_PER_CALL * (largest + 1), _MAX_LINEAR_IFS)
