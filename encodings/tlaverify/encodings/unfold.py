@@ -8,7 +8,7 @@ With the universal axiom itself, a solver would enter a matching loop: Sum(k), S
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import lru_cache
 from itertools import combinations, islice
 from typing import Final
@@ -110,7 +110,7 @@ def _computed_instance(statement: Term, values: tuple[Term, ...]) -> Fact:
         return rules.compute(_instance(statement, values))
 
 
-def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
+def _pair_instances(axioms: Sequence[Axiom], terms: Collection[Apply]) -> Iterator[Fact]:
     """Instantiate the two-pattern axioms with every pair of distinct terms."""
     places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
     for axiom in axioms:
