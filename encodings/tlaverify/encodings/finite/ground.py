@@ -29,7 +29,7 @@ from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel, Work
 
-__all__ = ["Grounder", "SymbolicFrame"]
+__all__ = ["SPECULATIVE_DEPTH", "Grounder", "SymbolicFrame"]
 
 T = TypeVar("T")
 _Call: TypeAlias = tuple[Symbol, tuple[Value, ...], SymbolicFrame]
@@ -39,17 +39,11 @@ _VALUES: Final = ("IF", "'")
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
 
-_SPECULATIVE_DEPTH: Final = 100
-"""The allowed nesting of IFs that test an argument with several possible values, if all numbers are small.
+SPECULATIVE_DEPTH: Final = 100
+"""The default limit for the nesting of IFs that test an argument with several possible values.
 
 Both branches get all these values, so a recursion on n also descends from 0 to -1, -2 and so on.  Beyond this
 depth its value counts as undefined.  That can hide a counterexample which needs so deep a recursion.
-"""
-_IFS_PER_CALL: Final = 3
-_MAX_LINEAR_IFS: Final = 600
-"""A recursion on a larger number n may go deeper, but only for n calls in all, and at most this many IFs.
-
-A recursion that branches would take exponential time there.
 """
 
 _FORMULAS_PER_CHARGE: Final = 500
@@ -89,7 +83,7 @@ class Grounder:
         self._left = steps
         self._uncharged = 0
         self._speculative_depth = 0
-        self._linear_ifs_left = 0
+        self.max_depth = SPECULATIVE_DEPTH
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -258,13 +252,9 @@ class Grounder:
     def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
         """The value of an IF.  Raises TooLarge."""
         test, depth = self.formula(args[0], env, frame), self._speculative_depth
-        tested = [_known_value(env.get(symbol), frame) for symbol in args[0].free]
-        if any(isinstance(value, Choice) for value in tested):
-            if depth == 0:
-                self._linear_ifs_left = _estimate_linear_ifs(tested)
-            if depth >= _SPECULATIVE_DEPTH and self._linear_ifs_left <= 0:
+        if any(_is_choice(env.get(symbol), frame) for symbol in args[0].free):
+            if depth == self.max_depth:
                 return None
-            self._linear_ifs_left -= 1
             self._speculative_depth += 1
         try:
             if test.holds == TRUE:
@@ -393,13 +383,7 @@ class Grounder:
         return kind in (Kind.VARIABLE, Kind.OPAQUE) or is_builtin(term, "'")
 
 
-def _known_value(argument: object, frame: SymbolicFrame) -> object:
-    """The value of an argument; None if it has not been evaluated."""
-    return argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
-
-
-def _estimate_linear_ifs(arguments: Sequence[object]) -> int:
-    """The number of IFs that a recursion without branching may need if it starts with these values."""
-    possible = [v for a in arguments for v in (a.items if isinstance(a, Choice) else (a,))]
-    largest = max((abs(v) for v in possible if isinstance(v, int)), default=0)
-    return min(_IFS_PER_CALL * (largest + 1), _MAX_LINEAR_IFS)
+def _is_choice(argument: object, frame: SymbolicFrame) -> bool:
+    """Whether an argument has been evaluated, and has several possible values."""
+    value = argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
+    return isinstance(value, Choice)

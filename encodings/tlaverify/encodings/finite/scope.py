@@ -15,7 +15,7 @@ from typing import ClassVar, Final
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import SymbolicFrame
-from tlaverify.encodings.finite.ground import Grounder
+from tlaverify.encodings.finite.ground import SPECULATIVE_DEPTH, Grounder
 from tlaverify.encodings.finite.guesses import instances
 from tlaverify.encodings.finite.symbolic import (
     Choice,
@@ -52,6 +52,7 @@ class SearchBounds:
                 disjoint and have ``models`` elements.
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
+    depth       the largest nesting of IFs on unknown arguments, which limits recursions.
 
     Models of exact queries suggest further values (``explain.counterexample.models``):
 
@@ -71,6 +72,7 @@ class SearchBounds:
     loose: bool = False
     steps: int = 250_000
     descending: bool = False
+    depth: int = SPECULATIVE_DEPTH
     numbers: tuple[int, ...] = ()
     sizes: tuple[tuple[Symbol, int], ...] = ()
     longest: int = 0
@@ -121,6 +123,7 @@ class Unknowns:
         self.scope = scope
         self.grounder: Final = self._GROUNDER(self.circuit, definitions, scope.integers(), scope.steps)
         self.grounder.descending = scope.descending
+        self.grounder.max_depth = scope.depth
         self.next: Final = SymbolicFrame({}, None)
         self.now: Final = SymbolicFrame({}, self.next)
         self._definitions: Final = definitions
@@ -305,6 +308,7 @@ class Unknowns:
         if not self._wide:
             return self.grounder.items(s)
         wide = Grounder(self.circuit, self._definitions, self.scope.integers(more=1))
+        wide.max_depth = self.scope.depth
         wide.strings = self.grounder.strings
         return wide.items(s)
 

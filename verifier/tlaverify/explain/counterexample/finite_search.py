@@ -46,6 +46,8 @@ _MAX_TRIES: Final = 10
 _MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
+_DEEP_RECURSION: Final = 400
+"""The depth of a last scope, for recursions on large numerals.  It comes last as it is often too large."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,6 +196,10 @@ class _FiniteSearch:
                 found = self._in_scope(opened, scope)
                 if found is not None:
                     return found
+        used = (definitions[t.op] for t in parts if isinstance(t, Apply) and t.op in definitions)
+        if max(numerals, default=0) > _LARGEST_NUMERAL and any(d.recursive for d in used):
+            with suppress(*_TOO_LARGE):
+                return self._in_scope(SkolemisedGoal((), (), goal), replace(scopes[0], depth=_DEEP_RECURSION))
         return None
 
     def _scopes_of_orders(self, scopes: Sequence[SearchBounds]) -> list[SearchBounds]:
