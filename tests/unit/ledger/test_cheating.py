@@ -158,14 +158,14 @@ def honest(new_project):
     return project
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_honest_project_passes_and_may_get_new_proofs(honest, tmp_path) -> None:
     project = honest.copy(tmp_path / "project")
     changing(module("New", "EXTENDS Safety\nTHEOREM Again == Spec => []Mutex BY Safe"))(project)
     assert project.verify("ledger", "check").returncode == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CHEATS)
 def test_the_gate_refuses(honest, tmp_path, name) -> None:
     cheat, said = CHEATS[name]
@@ -177,7 +177,7 @@ def test_the_gate_refuses(honest, tmp_path, name) -> None:
     assert said in json.dumps(findings)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_assumptions_of_a_model_count_as_accepted(new_project) -> None:
     project = new_project(Count=COUNTING, Lock=(DATA / "Lock.tla").read_text())
     changing((MODEL, "", (DATA / "Lock.cfg").read_text()))(project)
