@@ -88,3 +88,19 @@ def test_the_counterexample_is_shown_and_written_before_its_condition_is_known(
         assert json.loads((meter / "trace.json").read_text(encoding="utf-8"))["states"]
         assert any("when it fails" in line for line in lines)
     assert running.returncode == 10
+
+
+def test_a_value_of_thousands_of_digits_does_not_end_the_report(loaded: str, tmp_path: Path) -> None:
+    (tmp_path / "Huge.tla").write_text(
+        r"""---- MODULE Huge ----
+EXTENDS Integers
+RECURSIVE Pow(_)
+Pow(n) == IF n = 0 THEN 1 ELSE 1000000000000000 * Pow(n - 1)
+THEOREM ASSUME NEW k \in 0..1 PROVE Pow(300) = k BY DEF Pow
+====
+""",
+        encoding="utf-8",
+    )
+    command = [loaded, "all", "Huge.tla", "--budget", "0.1"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 10, done.stderr

@@ -197,8 +197,9 @@ class _FiniteSearch:
                 if found is not None:
                     return found
         used = (definitions[t.op] for t in parts if isinstance(t, Apply) and t.op in definitions)
-        if max(numerals, default=0) > _LARGEST_NUMERAL and any(d.recursive for d in used):
-            with suppress(*_TOO_LARGE):
+        may_be_deep = max(numerals, default=0) > _LARGEST_NUMERAL and any(d.recursive for d in used)
+        if may_be_deep and scopes[0] not in too_large:
+            with suppress(*_TOO_LARGE, OutOfWork):
                 return self._in_scope(SkolemisedGoal((), (), goal), replace(scopes[0], depth=_DEEP_RECURSION))
         return None
 

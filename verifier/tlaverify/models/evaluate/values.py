@@ -22,6 +22,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any, ClassVar, Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
@@ -341,4 +342,6 @@ def to_text(value: Value) -> str:
         if all(isinstance(k, str) and _FIELD.match(k) for k in keys):
             return "[" + ", ".join(f"{k} |-> {to_text(value[k])}" for k in keys) + "]"
         return "(" + " @@ ".join(f"{to_text(k)} :> {to_text(value[k])}" for k in keys) + ")"
+    if isinstance(value, int):
+        return str(Decimal(value))  # ``repr`` refuses integers of more than 4,300 digits
     return repr(value)
