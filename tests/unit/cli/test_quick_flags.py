@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import RunFlags
-from tlaverify.frontends.cli.main import _build_parser
+from tlaverify.frontends.cli.main import app
 from tlaverify.frontends.cli.quick import read_flags
 
 VALUES = st.sampled_from(["4", "0.5", "5%", "a and b", "DIR", "z3,cvc5", "json", "x.html", "-3", "", "a=b"])
@@ -44,7 +44,7 @@ def meaning(parsed: tuple[tuple[str, ...], RunFlags] | None) -> Any:
 
 def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     """What typer makes of them; None for an error."""
-    command: Any = _build_parser()
+    command: Any = typer.main.get_command(app)
     usage_error: Any = typer.BadParameter.__bases__[0]
     try:
         parsed = command.commands["all"].make_context("all", list(words)).params
