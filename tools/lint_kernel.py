@@ -31,7 +31,7 @@ UNCHECKED_RULES = {
 """The kernel's functions that check no side condition, with the files of ``obligations/`` that need them."""
 
 
-@lru_cache(1)
+@lru_cache(1)  # the checks go through each file four times
 def _list_nodes(source: str) -> tuple[ast.AST, ...]:
     return tuple(ast.walk(ast.parse(source)))
 

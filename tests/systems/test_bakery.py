@@ -2,7 +2,7 @@
 
 An obligation of a mutant that reads as the original's does is not run again.  The others get a quarter of the
 usual budget.  With ``--full-budget`` they get all of it, but what has a counterexample is done with when that
-is found; without that option, only the false steps of the mutants marked ``slow`` are tried.
+is found.  Without that option, a mutant that is marked ``slow`` has only its false steps checked.
 """
 
 from __future__ import annotations
