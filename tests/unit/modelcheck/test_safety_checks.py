@@ -81,9 +81,9 @@ def test_an_error_in_a_reachable_state(explore: Explore, guard: str, check: str)
 
 
 def test_a_limit_of_this_program_is_no_violation(explore: Explore) -> None:
-    answers = explore(UP.replace("x < 3", 'TLCGet("duration") < 9'), "SPECIFICATION Spec")
+    answers = explore(UP.replace("x < 3", 'TLCGet("revision").count < 9'), "SPECIFICATION Spec")
     assert list(answers) == ["no deadlock"] and not answers["no deadlock"].holds
-    assert "TLCGet depends on the run of TLC" in summary(answers["no deadlock"])
+    assert 'TLCGet("revision") depends on the run of TLC' in summary(answers["no deadlock"])
 
 
 def test_possible(explore: Explore) -> None:

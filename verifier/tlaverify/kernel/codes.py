@@ -60,6 +60,7 @@ CODES: dict[str, str] = {
     "denied": "a theorem depends on something that --deny forbids",
     "unread-module": "a module after the end of a file's first module cannot be read",
     "two-readings": "text that TLA+ tools disagree about",
+    "output": "what a model has printed or written",
     "weak-check": "a specification or a check says less than it seems to",
     "clash": "two extended modules define a name differently",
     "stale-translation": "a PlusCal algorithm and its translation no longer agree",

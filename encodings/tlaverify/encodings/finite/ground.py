@@ -21,6 +21,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
 from tlaverify.models.evaluate import values
+from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
 from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.evaluate.machine import Machine
@@ -354,7 +355,9 @@ class Grounder:
             inner[s] = found
         constants = {s: v for s, v in self.constants.items() if isinstance(v, Value)}
         work = Work(steps=_MAX_CONCRETE_STEPS, size=6_000)
-        machine = Machine(constants, self.definitions, self.descending, work)
+        machine = Machine(
+            Interpretation(constants, definitions=self.definitions, descending=self.descending), work
+        )
         try:
             out = machine.value(term, inner, ConcreteFrame({}, None))
         except (OutOfFuel, RecursionError):

@@ -10,6 +10,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Apply, Level, Symbol, Term
 from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Env, Frame
 from tlaverify.models.evaluate.kleene import any_of, negate
 from tlaverify.models.evaluate.lasso import LassoMachine, always
@@ -67,7 +68,7 @@ class ClaimMachine(LassoMachine):
     ) -> None:
         # In ascending order, CHOOSE may pick different elements from a finite set and from an equal set that
         # is written as a subset of Int.  In descending order, the second choice is Undefined.
-        super().__init__(constants, definitions, True, work)
+        super().__init__(Interpretation(constants, definitions=definitions, descending=True), work)
         self._rigid: Final = Frame({}, None)
 
     def _defined(self, term: Apply, env: Env, frame: Frame) -> Result:

@@ -20,7 +20,8 @@ from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.pluscal import stale_translations
 from tlaverify.language.semantics.program import Program
-from tlaverify.language.semantics.readings import guessed_values, tlc_differences, two_readings
+from tlaverify.language.semantics.readings import guessed_values, two_readings
+from tlaverify.models.states.overrides.warnings import tlc_differences
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.outline import StepOutline, outline_of
 

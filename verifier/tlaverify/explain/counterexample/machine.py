@@ -12,5 +12,5 @@ def machine_of(meaning: Interpretation) -> tuple[Machine, Frame]:
     """The evaluator for the interpretation, and its first state."""
     following = None if meaning.next_state is None else Frame(dict(meaning.next_state), None)
     work = Work(models=candidate_values(meaning), witnesses=meaning.witnesses)
-    machine = Machine(meaning.constants, meaning.definitions, meaning.descending, work)
+    machine = Machine(meaning, work)
     return machine, Frame(dict(meaning.state), following)

@@ -11,7 +11,7 @@ is Undefined.  So the result is FALSE only if every branch is contradictory.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -37,11 +37,40 @@ if TYPE_CHECKING:
 Task = tuple[Term, Env]
 
 
+class FalseConjunct(NamedTuple):
+    """The end of a branch of an action.  ``satisfied`` counts the conjuncts before it."""
+
+    term: Term
+    env: Env
+    frame: Frame
+    satisfied: int
+
+
 def enabled(machine: Machine, action: Term, env: Env, frame: Frame) -> Truth:
-    return any_of(_search(machine, [(action, env)], [], Frame(frame.state, Frame({}, None))))
+    found = _search(machine, [(action, env)], [], Frame(frame.state, Frame({}, None)))
+    return any_of(branch if isinstance(branch, Undefined) else isinstance(branch, Frame) for branch in found)
 
 
-def _search(machine: Machine, todo: list[Task], later: list[Task], frame: Frame) -> Iterator[Truth]:
+def false_conjuncts(machine: Machine, action: Term, before: dict[Symbol, Value]) -> Iterator[FalseConjunct]:
+    """Where the branches of an action fail in a state."""
+    found = _search(machine, [(action, {})], [], Frame(before, Frame({}, None)))
+    return (branch for branch in found if isinstance(branch, FalseConjunct))
+
+
+def solutions(
+    machine: Machine, formula: Term, before: dict[Symbol, Value] | None
+) -> Iterator[dict[Symbol, Value]]:
+    """Assignments, perhaps partial, that satisfy an action in a state, or else an initial predicate."""
+    start = Frame({}, None) if before is None else Frame(before, Frame({}, None))
+    for branch in _search(machine, [(formula, {})], [], start):
+        if isinstance(branch, Frame):
+            yield (branch.following or branch).state
+
+
+def _search(
+    machine: Machine, todo: list[Task], later: list[Task], frame: Frame, satisfied: int = 0
+) -> Iterator[Frame | FalseConjunct | Undefined]:
+    """For each branch, the frame that satisfies it, or why none does.  The last state of ``frame`` grows."""
     machine.work.spend()
     while todo:
         (term, env), todo = todo[0], todo[1:]
@@ -59,24 +88,30 @@ def _search(machine: Machine, todo: list[Task], later: list[Task], frame: Frame)
         branches = _branches(machine, term, env, frame)
         if branches is not None:
             for branch in branches:
-                yield from _search(machine, [branch, *todo], later, frame)
+                yield from _search(machine, [branch, *todo], later, frame, satisfied)
             return
         assigned = _assignment(machine, term, env, frame)
         if assigned is not None:
             symbol, values = assigned
             for value in values:
-                assert frame.following is not None
-                state = {**frame.following.state, symbol: value}
-                yield from _search(machine, [*later, *todo], [], Frame(frame.state, Frame(state, None)))
+                grown = Frame({**(frame.following or frame).state, symbol: value}, None)
+                yield from _search(
+                    machine,
+                    [*later, *todo],
+                    [],
+                    Frame(frame.state, grown) if frame.following else grown,
+                    satisfied + 1,
+                )
             return
         held = machine.truth(term, env, frame)
         if held is False:
-            yield False
+            yield FalseConjunct(term, env, frame, satisfied)
             return
+        satisfied += 1
         if isinstance(held, Undefined):
             later = [*later, (term, env)]
-    if not later or _some_value(machine, later, frame):
-        yield True
+    if not later or (frame.following is not None and _some_value(machine, later, frame)):
+        yield frame
     else:
         yield Undefined("ENABLED of an action that does not determine the next state")
 
@@ -109,6 +144,8 @@ def open_root(machine: Machine, term: Term, env: Env) -> Task | None:
         if isinstance(term, Let):
             env = machine.opened(term, env)
             term, changed = term.body, True
+        elif term.op in machine.overrides:
+            break
         elif term.op.kind is Kind.DEFINED and term.op in machine.definitions:
             definition = machine.definitions[term.op]
             env = machine.arguments(definition.params, term.args, env)
@@ -169,14 +206,14 @@ def _assignment(
 ) -> tuple[Symbol, tuple[Value, ...]] | None:
     if not is_builtin_of(term, ("=", "\\in")):
         return None
-    assert isinstance(term, Apply) and frame.following is not None
-    left, right = term.args
-    if not is_builtin(left, "'"):
-        return None
-    target = left.args[0]
+    target, right = term.args
+    if frame.following is not None:
+        if not is_builtin(target, "'"):
+            return None
+        target = target.args[0]
     if not isinstance(target, Apply) or target.args or target.op.kind is not Kind.VARIABLE:
         return None
-    if target.op in frame.following.state:
+    if target.op in (frame.following or frame).state:
         return None
     value = machine.value(right, env, frame)
     if isinstance(value, Undefined):

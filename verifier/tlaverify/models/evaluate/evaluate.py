@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Lambda, Num, Symbol, Term
 from tlaverify.models.evaluate.frames import Frame
-from tlaverify.models.evaluate.machine import Machine, as_truth
+from tlaverify.models.evaluate.machine import Implementation, Machine, as_truth
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Order, Undefined, Value, pairs
 from tlaverify.models.evaluate.work import OutOfFuel, Work
 
@@ -41,6 +41,9 @@ class Interpretation:
     order        the order of values in which CHOOSE tries them.
     apart        whether values of different kinds are different.  TLA+ does not determine this, but it is
                  consistent.
+    overrides    the operators that a model computes as TLC does.  Where one has no result, its definition
+                 applies if it is given.
+    first_arm    whether CASE takes the first arm that applies, as in TLC.
     """
 
     constants: Mapping[Symbol, Value | Lambda | Operator] = field(default_factory=dict)
@@ -53,6 +56,8 @@ class Interpretation:
     bound: Mapping[Symbol, Value] = field(default_factory=dict)
     order: Order = ORDER
     apart: bool = False
+    overrides: Mapping[Symbol, Implementation] = field(default_factory=dict)
+    first_arm: bool = False
 
 
 _SMALL_INTEGERS: Final = (0, 1, -1, 2, -2, 3, 4, 5)
@@ -78,7 +83,7 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     )
     following = None if interpretation.next_state is None else Frame(dict(interpretation.next_state), None)
     frame = Frame(dict(interpretation.state), following)
-    machine = Machine(interpretation.constants, interpretation.definitions, interpretation.descending, work)
+    machine = Machine(interpretation, work)
     try:
         value = machine.value(term, dict(interpretation.bound), frame)
     except OutOfFuel:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Final
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.kernel.binders import fresh
-from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.binders import bind
@@ -28,7 +28,13 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.evaluate.work import Work
 
+if TYPE_CHECKING:
+    from tlaverify.models.evaluate.evaluate import Interpretation
+
 Result = Value | Undefined
+Argument = Callable[..., Result]
+"""Computes an argument.  For an operator, it takes the values to which that is applied."""
+Implementation = Callable[[Sequence[Argument]], Result]
 
 
 def as_truth(value: Result) -> Truth:
@@ -41,16 +47,12 @@ def as_truth(value: Result) -> Truth:
 class Machine:
     """A single evaluation, with the interpretation of the symbols and the budget."""
 
-    def __init__(
-        self,
-        constants: Mapping[Symbol, Any],
-        definitions: Mapping[Symbol, Definition],
-        descending: bool,
-        work: Work,
-    ) -> None:
-        self.constants: Final = constants
-        self.definitions: Final = definitions
-        self.descending: Final = descending
+    def __init__(self, interpretation: Interpretation, work: Work) -> None:
+        self.constants: Final[Mapping[Symbol, Any]] = interpretation.constants
+        self.definitions: Final = interpretation.definitions
+        self.descending: Final = interpretation.descending
+        self.overrides: Final = interpretation.overrides
+        self.first_arm: Final = interpretation.first_arm
         self.work: Final = work
 
     def value(self, term: Term, env: Env, frame: Frame) -> Result:
@@ -164,6 +166,10 @@ class Machine:
             values = self._values(term.args, env, frame)
             return values if isinstance(values, Undefined) else native(values, self.work)
         definition = self.definitions.get(op)
+        if op in self.overrides:
+            found = self.overrides[op]([partial(self._applied, arg, env, frame) for arg in term.args])
+            if definition is None or not isinstance(found, Undefined):
+                return found
         if definition is None:
             return Undefined(f"{op.name} has no definition here")
         if definition.params:
@@ -174,6 +180,11 @@ class Machine:
         if known is None:
             known = frame.memo[op] = self.value(definition.body, {}, frame)
         return known
+
+    def _applied(self, argument: Term, env: Env, frame: Frame, *values: Value) -> Result:
+        if not isinstance(argument, Lambda):
+            return self.value(argument, env, frame)
+        return self.value(argument.body, {**env, **dict(zip(argument.params, values, strict=True))}, frame)
 
     def _constant(self, term: Apply, env: Env, frame: Frame) -> Result:
         meaning = self.constants.get(term.op)
@@ -246,6 +257,8 @@ class Machine:
             if holds is not False:
                 possible.append(arm)
                 certain = certain or holds is True
+            if certain and self.first_arm:
+                break
         if not certain:
             if not len(args) % 2:
                 return Undefined("no arm of CASE is known to apply")

@@ -273,8 +273,8 @@ class Order:
     """TLC's order of values, in which CHOOSE and quantifiers try them, and in which they are shown.
 
     It is: the reserved values of CHOOSE, FALSE, TRUE, model values, integers, strings, sets, functions.  Sets
-    are ordered by size, then by their elements.  Functions are ordered by size, then by their arguments and
-    values.
+    are ordered by size, then by their elements.  Functions are ordered by size, then by their domains, and
+    last by their values.
 
     names  the strings and model values, as TLC first reads them: in the configuration, then in the modules.
            Others follow, the shorter names of model values first.
@@ -308,9 +308,10 @@ class Order:
         if isinstance(value, frozenset):
             return 4, len(value), *map(self.key, self.sorted(value))
         if isinstance(value, tuple):
-            return 5, len(value), *(((2, i), self.key(v)) for i, v in enumerate(value, 1))
+            return 5, len(value), *map(self.key, range(1, len(value) + 1)), *map(self.key, value)
         if isinstance(value, Function):
-            return 5, len(value), *sorted((self.key(k), self.key(v)) for k, v in value.items())
+            arguments = self.sorted(frozenset(value))
+            return 5, len(value), *map(self.key, arguments), *[self.key(value[x]) for x in arguments]
         return 6, type(value).__name__, repr(value)
 
     def sorted(self, values: frozenset[Value]) -> tuple[Value, ...]:

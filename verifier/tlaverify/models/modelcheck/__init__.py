@@ -22,10 +22,12 @@
 ``simplify``    equivalent temporal formulas with smaller automata.
 ``split``       the parts of a property that states and steps decide.
 ``postconditions``  formulas that are evaluated at the end.
+``logs``        the line of a log that no step matches.
 ``tableau``     the automaton of a temporal formula.
 ``step_tests``  its guards and conditions, evaluated on the steps of the graph.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.
+``evaluator``   the evaluator with the meanings of a model; ``recompute`` checks a sample with it.
 ``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
 
 Sources: Y. Yu, P. Manolios and L. Lamport, "Model checking TLA+ specifications" (1999); L. Lamport,

@@ -19,6 +19,7 @@ from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
+from tlaverify.models.modelcheck.recompute import recompute_sample
 from tlaverify.models.modelcheck.resources import NO_MEMORY, ONE_PROCESS, MemoryLimit, MemoryWatch, Resources
 from tlaverify.models.modelcheck.results import (
     Check,
@@ -73,7 +74,7 @@ class ModelChecker:
         self.out_of_memory = ""
         """Which limit on the memory has ended the exploration."""
         self._graph: Final = ExploredGraph()
-        self._space: Final = StateSpace(model.instance, self._graph.level, resources.cells_from)
+        self._space: Final = StateSpace(model.instance, self._graph.moment, resources.cells_from)
         self._memory: Final = MemoryWatch(resources.memory)
         self._workers: Final = WaveWorkers(self._space, self._memory, lambda: progress(self._reached))
         self._reached = ExplorationProgress(0, 0, 0)
@@ -101,6 +102,7 @@ class ModelChecker:
             self._traversal.prepare()
         self.ignored: Final = self._traversal.ignored
         """The reductions of the model that are not used."""
+        self.reads_run: Final = self._traversal.reads_run
 
     @property
     def coverage(self) -> Coverage:
@@ -137,10 +139,13 @@ class ModelChecker:
 
     def some_states(self, count: int) -> list[State]:
         """At most ``count`` of the explored states, evenly spread over the order of their discovery."""
-        graph, keys = self._graph, self._graph.parents
-        if graph.fingerprint is not None:
-            keys = dict.fromkeys([*(key for key in graph.parents.values() if key is not None), *graph.queue])
-        return [self._space.state(key) for key in islice(keys, 0, None, len(keys) // count + 1)]
+        return [*map(self._space.state, self._graph.sample(count))]
+
+    def recompute_sample(self) -> None:
+        """Let the evaluator recompute some of what was explored.  Raises Disagreement."""
+        if self.error is None and not self._checks.failures and not self.out_of_memory:
+            with self._limited(0), self.model.instance.run.without_effects(), suppress(NotExplored):
+                recompute_sample(self.model, self._space, self._graph, self._checks)
 
     def is_open(self, check: Check) -> bool:
         """Whether the check is one of the exploration's, and is not settled."""
@@ -182,9 +187,12 @@ class ModelChecker:
         assert check.formula is not None
         if not coverage.complete:
             lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the exploration does not end"
+            if self.error is not None:
+                return not_checked(coverage, self.error)
             return Finding(Status.NOT_CHECKED, coverage, reason=f"{lacking} in {coverage.states} states")
         if check.kind is CheckKind.POSSIBLE:
             return Finding(Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states")
+        self.model.instance.run.statistics = self._graph.statistics
         plain = not (self._graph.fingerprint or self._traversal.action_constraints)
         try:
             holds = postcondition_holds(
@@ -192,9 +200,15 @@ class ModelChecker:
             )
         except NotExplored as error:
             return not_checked(coverage, error)
-        self._checks.findings[check] = Finding(Status.TRUE_IN_ALL, coverage)
-        if not holds:
-            self._checks.findings[check] = Finding(Status.VIOLATED, coverage, reason="it is false")
+        deepest = self._graph.newest
+        if holds:
+            finding = Finding(Status.TRUE_IN_ALL, coverage)
+        elif deepest is not None and self._checks.rejected_line(deepest):
+            violation = self._checks.violation(self._graph.path(deepest), check.formula)
+            finding = Finding(Status.VIOLATED, coverage, violation)
+        else:
+            finding = Finding(Status.VIOLATED, coverage, reason=f"{check.name} is false")
+        self._checks.findings[check] = finding
         return self._checks.findings[check]
 
     def stop_liveness(self, checks: Iterable[Check]) -> None:
@@ -208,6 +222,7 @@ class ModelChecker:
     def _limited(self, states: int, iterations: int = ITERATIONS_PER_STATE) -> Iterator[None]:
         """Bound the work of generated code, and record an error that ends the exploration."""
         instance = self.model.instance
+        instance.run.statistics = self._graph.statistics
         self._traversal.allow(iterations * states)
         try:
             yield
@@ -338,9 +353,7 @@ class ModelChecker:
 
         The walks are the same in each run.  They check everything except liveness.
         """
-        if (
-            self._traversal.by_level or self._traversal.steps_by_level
-        ):  # a walk may reach a state later than the shortest path does
+        if self._traversal.reads_run:  # a walk may reach a state later than the shortest path does
             return
         chance, starts, end = (
             Random(self._traversal.walked),

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.logs import rejected_line
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
@@ -26,6 +29,7 @@ from tlaverify.models.modelcheck.split import SplitProperty, split_property, sta
 from tlaverify.models.modelcheck.step_tests import StepTest, StepTests
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, fairness_of, negated
 from tlaverify.models.modelcheck.violations import violation_of
+from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -175,10 +179,24 @@ class Checks:
     def violation(
         self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
     ) -> Violation:
-        violation = violation_of(
-            self._model, self._space, keys, goal, self._undecided, false=false, loop=loop
-        )
+        with self._model.instance.run.without_effects():
+            violation = violation_of(
+                self._model, self._space, keys, goal, self._undecided, false=false, loop=loop
+            )
+        if false is None and (rejected := self.rejected_line(keys[-1])):
+            violation = replace(violation, place=rejected[0], cause=rejected[1])
         return replace(violation, shortest=False) if self._graph.walk else violation
+
+    def rejected_line(self, key: int) -> tuple[Place, str] | None:
+        """If the model has read a log and cannot leave this state: the line at which it stops, and why."""
+        instance = self._model.instance
+        if not instance.run.files.lines or self._graph.walk or not self._graph.knows(key):
+            return None
+        with instance.run.without_effects(), instance.run.at(Moment(self._graph.level(key))):
+            with suppress(NotExplored):
+                if all(after == key for after in self._space.successors(key)):
+                    return rejected_line(instance, self._space.state(key))
+            return None
 
     def violate(self, check: Check, violation: Violation) -> None:
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED

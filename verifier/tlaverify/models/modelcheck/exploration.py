@@ -20,10 +20,10 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, Severity
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.sequent import Hypothesis
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
-from tlaverify.language.semantics.readings import first_difference, original_name, two_readings
+from tlaverify.language.semantics.readings import two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import (
@@ -33,7 +33,7 @@ from tlaverify.models.modelcheck.fairness import (
 )
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
-from tlaverify.models.modelcheck.reduction import without_large_symmetry
+from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
@@ -43,12 +43,16 @@ from tlaverify.models.modelcheck.results import (
     INITIAL,
     MODEL,
     Check,
+    CheckKind,
     Coverage,
     ExplorationProgress,
     Finding,
     Status,
 )
 from tlaverify.models.modelcheck.warnings import replaced_in_instances, varying_constants
+from tlaverify.models.states.overrides.run import MAX_PRINTED
+from tlaverify.models.states.overrides.table import Effect, override_of
+from tlaverify.models.states.overrides.warnings import first_difference
 from tlaverify.models.states.problems import INFINITE
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -72,7 +76,6 @@ _EARLY_WALK_STEPS: Final = 200
 _PLACEHOLDER_MODULES: Final = ("Naturals", "Integers")
 """TLC's own files for these have false definitions, which it overrides.  A killed TLC leaves them behind."""
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
-_RUN_DEPENDENT: Final = (("TLC", "TLCGet"), ("TLC", "JavaTime"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,7 +134,7 @@ class Exploration:
                 self._problems[MODEL] = self._give_up(reason)
                 return
         try:
-            configured = self.model.finite(self._system)
+            configured = with_level_variable(self.model.finite(self._system))
         except DiagnosticError as error:
             self.refusal = tuple(error.diagnostics)
             self._problems[MODEL] = self._give_up(error.diagnostics[0].message)
@@ -176,7 +179,14 @@ class Exploration:
             self._warn(false.replace("ASSUME", "AXIOM", 1), "like TLC, the exploration ignores axioms")
         self._undecided = stated.undecided
         if unknown := (*stated.undecided, *stated.about_run):
-            self._add_problem(ASSUMPTIONS, f"it is not known whether {' and '.join(unknown)}")
+            finding = Finding(
+                Status.NOT_CHECKED, coverage, reason=f"it is not known whether {' and '.join(unknown)}"
+            )
+            if (error := stated.error) is not None:
+                finding = replace(
+                    finding, reason=f"{finding.reason}: {error.reason}", place=error.place, hints=error.hints
+                )
+            self._problems[ASSUMPTIONS] = finding
         elif not self._system.variables:
             self._problems[ASSUMPTIONS] = Finding(Status.TRUE_IN_ALL, coverage)
         return True
@@ -232,7 +242,15 @@ class Exploration:
             departures[INFINITE] = None
         note = f"TLC may stop with an error or give a different verdict for {self.model.name}"
         found = (Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in departures)
-        return (*self._warnings, *found)
+        return (*self._warnings, *found, *self._output())
+
+    def _output(self) -> Iterator[Diagnostic]:
+        """A note with the lines of Print and PrintT."""
+        lines = [] if self._finite is None else [*self._finite.instance.run.printed]
+        if len(lines) > MAX_PRINTED:
+            lines[MAX_PRINTED:] = [f"(only the first {MAX_PRINTED} different lines are shown)"]
+        if lines:
+            yield Diagnostic("output", f"{self.model.name} prints", severity="note", notes=tuple(lines))
 
     def replaced_in(self, terms: Sequence[Term]) -> tuple[str, ...]:
         """The definitions under the specification and these terms that the configuration replaces."""
@@ -255,7 +273,7 @@ class Exploration:
         instance, terms = self._finite.instance, [self._system.specification, *terms]
         used, own = symbols_under(terms, instance.definitions), instance.own_definitions
         differing = first_difference([*terms, *(own[symbol].body for symbol in used if symbol in own)])
-        differing = differing or next((s.name for s in used if original_name(s) in _RUN_DEPENDENT), "")
+        differing = differing or next((s.name for s in used if _reads_run(s)), "")
         if differing:
             yield f"TLC evaluates {differing} differently from its definition"
         for formula in assumptions:
@@ -300,6 +318,9 @@ class Exploration:
         reductions = self.coverage.reductions
         if self._finite is None or not reductions:
             return
+        run = self._finite.instance.run
+        if run.is_observed and self.checker is not None and self.checker.reads_run:
+            return  # a second exploration would begin with the registers of the first
 
         def report(check: Check, finding: Finding) -> None:
             if finding.status is Status.VIOLATED and self.finding(check).status is not Status.VIOLATED:
@@ -308,12 +329,14 @@ class Exploration:
 
         if self._unreduced is None:
             checks = [c for c in self._checks if self.finding(c).status is not Status.VIOLATED]
+            checks = [c for c in checks if c.kind is not CheckKind.POSTCONDITION]
             if self._checks and not checks:
                 return
             self._unreduced = self._new_checker(
                 replace(self._finite, symmetry=None, view=None), checks, report
             )
-        self._unreduced.explore(limit, sparingly=True)
+        with run.without_effects():
+            self._unreduced.explore(limit, sparingly=True)
 
     def finish(self, max_states: int, proofs: Mapping[Check, Proof], until_violated: bool = False) -> None:
         """Explore as far as the answers require.  The proved checks are evaluated, too.
@@ -344,8 +367,10 @@ class Exploration:
         elif sparingly and checker.needs_states and checker.coverage.states < max_states:
             self._note_early_end("its states are large or slow to compute, and no check needs more of them")
         self.explore_unreduced(min(max_states, _UNREDUCED_STATES))
+        checker.recompute_sample()
         try:
-            self._check_fairness(checker, max_states)
+            with checker.model.instance.run.without_effects():
+                self._check_fairness(checker, max_states)
         except MemoryLimit as limit_reached:
             self._add_problem(FAIRNESS, f"none was found, and {limit_reached}")
 
@@ -392,3 +417,9 @@ class Exploration:
                 MODEL, Finding(Status.NOT_CHECKED, self.coverage, None, error.reason, error.place)
             )
         return found
+
+
+def _reads_run(symbol: Symbol) -> bool:
+    """Whether the operator's value changes during a run, although it is a constant in TLA+."""
+    row = override_of(symbol)
+    return row is not None and row.placeholder and row.effect is Effect.RUN

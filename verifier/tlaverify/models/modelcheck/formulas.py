@@ -15,8 +15,7 @@ from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, compile_ground, ground_conjuncts
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.trees import Tree, TreeNode
-from tlaverify.models.states.instance import FAILURES
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import CellChange, TrackedState, TrackedSuccessor
 
 _MAX_CACHED: Final = 4096
@@ -52,7 +51,7 @@ class CachedTerm:
         self._trackable = formula and instance.is_trackable(term)
         self._plain_calls = self._lookups = self._misses = 0
         self._cached = self._of_step if reads.after else self._of_state
-        self.value: Callable[[int, int], Any] = self._afresh if instance.reads_level(term) else self._cached
+        self.value: Callable[[int, int], Any] = self._afresh if instance.reads_run(term) else self._cached
         """The value on a step.  A state function ignores the second key."""
 
     def holds_in_all(self, keys: Iterable[int]) -> bool:
@@ -101,8 +100,12 @@ class CachedTerm:
         return selected
 
     def _afresh(self, key: int, after: int) -> Any:
-        self._by_variables.clear()  # the states do not determine the level
-        return self._cached(key, after)
+        self._by_variables.clear()  # the states do not determine the run
+        run, moment_of = self._space.instance.run, self._space.moment_of
+        if run.moment is not None or moment_of is None:
+            return self._cached(key, after)
+        with run.at(moment_of(key)):  # the search for lassos comes after the exploration
+            return self._cached(key, after)
 
     def _of_state(self, key: int, _: int) -> Any:
         if self._by_cells and not self._split:  # a single tree is about as fast as the cache by variables
@@ -159,7 +162,7 @@ class CachedTerm:
         try:
             parts = ground_conjuncts(instance, *whole) if self._split else [whole]
             codes = compile_ground(instance, parts, action=False)
-        except (NotExplored, SyntaxError, RecursionError):  # Python limits the nesting of expressions
+        except (NotExplored, RecursionError):
             return
         self._by_cells = [(self._space.forest.tree(), code) for code in codes]
 

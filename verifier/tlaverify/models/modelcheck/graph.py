@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import sys
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field
-from itertools import count
+from itertools import count, islice
 from typing import Final
 
+from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.results import ActionCoverage
+from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.systems.system import Action
 
 
@@ -52,6 +54,8 @@ class ExploredGraph:
     found        the same for the steps that have led to a new state.
     newest       the state that was found last.
     walk         the keys of the current random walk; empty during the breadth-first search.
+    is_started   whether all initial states are known.
+    queued_after  for each expanded state, the length of the queue then, if a liveness property may read it.
     """
 
     fingerprint: Callable[[int], int] | None = None
@@ -64,10 +68,15 @@ class ExploredGraph:
     found: Counter[int] = field(default_factory=Counter)
     newest: int | None = None
     walk: list[int] = field(default_factory=list)
+    is_started: bool = False
+    queued_after: dict[int, int] = field(default_factory=dict)
     _measured: dict[int | None, int] = field(default_factory=dict)
 
     def _parent(self, key: int) -> int | None:
         return self.parents[key if self.fingerprint is None else self.fingerprint(key)]
+
+    def knows(self, key: int) -> bool:
+        return (key if self.fingerprint is None else self.fingerprint(key)) in self.parents
 
     def path(self, key: int | None) -> list[int]:
         """The keys of a behaviour that ends with ``key``, which is explored or ends the current walk."""
@@ -80,14 +89,39 @@ class ExploredGraph:
 
     def level(self, key: int) -> int:
         """``TLCGet("level")`` in an explored state."""
-        return len(self.path(key))
+        known: int | None = key
+        steps = 0
+        while known is not None and known not in self._measured:  # earlier results shorten a very long way
+            known, steps = self._parent(known), steps + 1
+        return self._measured.setdefault(key, self._measured.get(known, 0) + steps)
+
+    def moment(self, key: int) -> Moment:
+        """The run as it was just after a state was expanded, which is when TLC tests it for liveness."""
+        return Moment(self.level(key), self.queued_after.get(key, len(self.queue)))
+
+    def statistics(self) -> dict[Value, Value]:
+        """``TLCGet("stats")``.  The state being expanded is still in ``queue``, but does not count."""
+        is_expanding = bool(self.queue and self.is_started)
+        return {
+            "queue": len(self.queue) - is_expanding,
+            "distinct": len(self.parents),
+            "initial": len(self.roots),
+            "generated": len(self.roots) + self.taken.total(),
+            "diameter": max(1, self.depth()),
+            "duration": 0,
+            "worker": 0,
+        }
 
     def depth(self) -> int:
-        """The number of states on the path to the newest one.  Earlier results shorten a very long way."""
-        key, steps = self.newest, 0
-        while key is not None and key not in self._measured:
-            key, steps = self._parent(key), steps + 1
-        return self._measured.setdefault(self.newest, self._measured.get(key, 0) + steps)
+        """The number of states on the path to the newest one."""
+        return 0 if self.newest is None else self.level(self.newest)
+
+    def sample(self, count: int) -> list[int]:
+        """The keys of at most ``count`` states, evenly spread over the order of their discovery."""
+        keys: Collection[int] = self.parents
+        if self.fingerprint is not None:
+            keys = dict.fromkeys([*(key for key in self.parents.values() if key is not None), *self.queue])
+        return [*islice(keys, 0, None, len(keys) // count + 1)]
 
     def next_growth(self) -> int:
         """The bytes that are allocated at once when the tables double."""

@@ -103,7 +103,7 @@ class _Splitter:
     def _expanded(self, term: Term) -> Term:
         """Unlike ``unfold_head``, this keeps a LET, whose definitions are evaluated only once."""
         while isinstance(term, Apply) and (found := self._instance.own_definitions.get(term.op)):
-            if found.recursive or self._instance.is_native(term) or not all(map(_is_cheap, term.args)):
+            if found.recursive or not all(map(_is_cheap, term.args)):
                 break
             term = expand_call(found, term.args)
         return term

@@ -34,26 +34,33 @@ class AssumptionValues:
     false      the first false one, in words, with its ``place``; empty if none is false.
     undecided  those that could not be evaluated, each as a condition: ``ASSUME Even holds for N = 4``.
     about_run  the same for those that ask TLC about its flags.  They do not restrict the constants.
+    error      why the first of these has no value, if that is known.
     """
 
     false: str = ""
     place: Place | None = None
     undecided: tuple[str, ...] = ()
     about_run: tuple[str, ...] = ()
+    error: NotExplored | None = None
 
 
 def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) -> AssumptionValues:
     """Evaluate assumptions as TLC does, after the replacements of the configuration."""
     undecided: list[str] = []
     about_run: list[str] = []
+    first_error = None
     with instance.allowing(_MAX_ITERATIONS), uninterrupted():
         for assumption in assumptions:
             statement = assumption.statement
             if not isinstance(statement, Term):
                 continue
             holds = None
-            with suppress(NotExplored, OutOfSteps, RecursionError):
+            try:
                 holds = instance.call(instance.predicate(statement), ())
+            except NotExplored as error:
+                first_error = first_error or error
+            except (OutOfSteps, RecursionError):
+                pass
             if holds:
                 continue
             used, known = symbols_under([statement], instance.definitions), instance.constants
@@ -69,7 +76,7 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                 return AssumptionValues(f"{name} is false{about}", assumption.place)
             declared = any(s.kind is Kind.CONSTANT for s in used)
             (about_run if asks_tlc and not declared else undecided).append(f"{name} holds{about}")
-    return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run))
+    return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run), error=first_error)
 
 
 def check_small_instances(

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.modelcheck.trees import Forest
 from tlaverify.models.states.cells import CellSet, Memo, Projection, StateLayout
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.tracking import Tracker
 
 Steps: TypeAlias = tuple[tuple[int, int], ...]
@@ -22,9 +23,12 @@ _RECENT_STATES: Final = 64
 
 
 class KeySpace:
-    """Turns states into keys and back, and holds the caches.  For ``cells_from`` see ``Resources``."""
+    """Turns states into keys and back, and holds the caches.  For the arguments see ``StateSpace``."""
 
-    def __init__(self, instance: Instance, cells_from: float) -> None:
+    def __init__(
+        self, instance: Instance, cells_from: float, moment_of: Callable[[int], Moment] | None
+    ) -> None:
+        self.moment_of: Final = moment_of
         self.instance: Final = instance
         self.cells_from: Final = cells_from
         self.layout: Final = StateLayout(instance.note_value)

@@ -6,15 +6,33 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from typing import Final, TypeAlias
 
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action
 from tlaverify.models.systems.unfold import unfold_head
+
+_GroundCall: TypeAlias = "tuple[Symbol, Value]"
+"""An action's definition, and the tuple of its arguments."""
+_MAX_ARGUMENTS: Final = 100
 
 
 def looks_machine_closed(instance: Instance, formulas: Sequence[Term] | None = None) -> bool:
@@ -39,18 +57,50 @@ def looks_machine_closed(instance: Instance, formulas: Sequence[Term] | None = N
 
 
 def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
-    """Like ``looks_machine_closed``, but also true if only the arguments differ, as in ``WF_v(Go(1))``.
-
-    Such arguments are nearly always among those of Next.  Use this where a wrong False hides violations.
-    """
+    r"""Like ``looks_machine_closed``, but it also finds ``Go(1)`` in ``\E k \in 0..3 : Go(k)``."""
     system, definitions = instance.system, instance.own_definitions
+    if looks_machine_closed(instance):
+        return True
+    listed: set[_GroundCall] = set()
+    for action in disjuncts(system.next, definitions, system.place):
+        listed.update(_ground_calls(instance, action.formula, action.parameters, {}) or ())
 
-    def names(relation: Term) -> set[Symbol | Term]:
-        return {action_name(action.formula) for action in disjuncts(relation, definitions, system.place)}
+    def is_listed(fair: Term, around: tuple[Bound, ...]) -> bool:
+        for action in disjuncts(fair, definitions, system.place):
+            calls = _ground_calls(instance, action.formula, (*around, *action.parameters), {})
+            if calls is None or not listed.issuperset(calls):
+                return False
+        return True
 
-    listed = names(system.next)
-    is_named = _all_fair_actions(instance, system.fairness, lambda action, _: names(action) <= listed)
-    return is_named or looks_machine_closed(instance)
+    return all(
+        looks_machine_closed(instance, [formula]) or _all_fair_actions(instance, [formula], is_listed)
+        for formula in system.fairness
+    )
+
+
+def _ground_calls(
+    instance: Instance, action: Term, bounds: Sequence[Bound], values: dict[Symbol, Value]
+) -> list[_GroundCall] | None:
+    """The calls for all values of the bounds; None unless the action is a call with constant arguments."""
+    if not isinstance(action, Apply) or action.op.kind is not Kind.DEFINED:
+        return None
+    # At the end, the arguments are evaluated as the only element of a set.
+    domain = bounds[0].domain if bounds else builtin("{}", builtin("<<>>", *action.args))
+    try:
+        elements = None if domain is None else instance.constant_elements(domain, values, _MAX_ARGUMENTS)
+    except NotExplored:
+        return None
+    if elements is None:
+        return None
+    if not bounds:
+        return [(action.op, elements[0])]
+    calls = []
+    for element in elements:
+        found = _ground_calls(instance, action, bounds[1:], {**values, bounds[0].symbol: element})
+        if found is None:
+            return None
+        calls += found
+    return calls
 
 
 def _all_fair_actions(

@@ -29,6 +29,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.language.semantics.scope import Defined, Entry, InstanceEntry, Interpreted
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import blank
@@ -216,8 +217,7 @@ class TlcModel:
         limits = map(self.module.scope.lookup, names)
         bodies += [entry.definition.body for entry in limits if isinstance(entry, Defined)]
         used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
-        # An INSTANCE with parameters makes a copy of every definition, also of Assert.
-        asserts = any((s.scope, s.name) == ("TLC", "Assert") or s.name.endswith("!Assert") for s in used)
+        asserts = any(name_in_tlc(symbol) == ("TLC", "Assert") for symbol in used)
         if deadlock:
             named.append(DEADLOCK)
         if asserts:

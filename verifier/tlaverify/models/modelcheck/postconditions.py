@@ -13,7 +13,7 @@ from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import Check
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
-from tlaverify.models.states.problems import COUNTED, NotExplored
+from tlaverify.models.states.problems import COUNTED, COUNTER, GENERATED, NotExplored
 
 
 def postcondition_holds(
@@ -27,13 +27,15 @@ def postcondition_holds(
     asks_tlc = any(symbol.name == "TLCGet" for symbol in symbols_under([formula], instance.definitions))
     counted = asks_tlc and bool(possible) and keys is not None
     if counted and keys is not None:
-        counts = function({check.name: _count_witnesses(space, check, keys) for check in possible})
-        instance.registers["all:named", "s:_possible"] = (counts,)
+        with instance.run.without_effects():
+            counts = function({check.name: _count_witnesses(space, check, keys) for check in possible})
+        instance.run.registers["s:_possible"] = counts
     holds = bool(instance.call(instance.predicate(formula), ()))
-    if counted and not holds:
-        raise NotExplored(COUNTED)
     if counted:
         instance.note_departure(COUNTED)
+    for doubt in (COUNTED, COUNTER, GENERATED):
+        if doubt in instance.departures and not holds:
+            raise NotExplored(doubt)
     return holds
 
 

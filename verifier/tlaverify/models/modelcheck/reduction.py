@@ -14,7 +14,7 @@ from functools import cache
 from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.kernel.term import Symbol, Term, ref
+from tlaverify.kernel.term import Apply, Kind, Level, Num, Str, Symbol, Term, builtin, declared_symbol, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Function, Model, Value, pairs
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.space import StateSpace
@@ -33,6 +33,29 @@ def without_large_symmetry(model: FiniteModel) -> FiniteModel:
         if model.symmetry is not None and len(_group(model.instance.value(model.symmetry))) > _MAX_GROUP_SIZE:
             return replace(model, symmetry=None)
     return model
+
+
+def with_level_variable(model: FiniteModel) -> FiniteModel:
+    """Turn ``TLCGet("level")`` in a VIEW into a variable, because a state's key must tell its level then.
+
+    Specifications for logs use such a view, so that a line may leave all variables unchanged.
+    """
+    instance, system = model.instance, model.instance.system
+    parts = [] if model.view is None else [*components(model.view, instance.definitions)]
+    asks = [p for p in parts if isinstance(p, Apply) and p.args == (Str("level"),) and instance.reads_run(p)]
+    if not asks:
+        return model
+    symbol = declared_symbol("_level", Kind.VARIABLE, 0, Level.STATE)
+    level = ref(symbol)
+    advance = builtin("=", builtin("'", level), builtin("+", level, Num(1)))
+    counting = replace(
+        system,
+        module=replace(system.module, variables=(*system.variables, symbol)),
+        init=builtin("/\\", system.init, builtin("=", level, Num(1))),
+        actions=tuple(replace(a, formula=builtin("/\\", a.formula, advance)) for a in system.actions),
+    )
+    view = builtin("<<>>", *(level if part in asks else part for part in parts))
+    return replace(model, instance=instance.for_system(counting), view=view)
 
 
 def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cached_property
-from typing import Any, Final
+from typing import Any
 
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.formulas import CachedTerm
@@ -17,24 +17,27 @@ from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.resources import CELLS_FROM
 from tlaverify.models.modelcheck.transitions import CachedTransitions, OnFailure
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.run import Moment
 
 
 class StateSpace(KeySpace):
     """Evaluates actions and formulas on keys.
 
-    level_of    gives ``TLCGet("level")`` for a key.  Without it, an action that reads the level fails.
+    moment_of   gives the moment of an explored key.  Without it, an action that reads the level fails.
     cells_from  as in ``Resources``.
     """
 
     def __init__(
-        self, instance: Instance, level_of: Callable[[int], int] | None = None, cells_from: float = CELLS_FROM
+        self,
+        instance: Instance,
+        moment_of: Callable[[int], Moment] | None = None,
+        cells_from: float = CELLS_FROM,
     ) -> None:
-        super().__init__(instance, cells_from)
-        self._level_of: Final = level_of
+        super().__init__(instance, cells_from, moment_of)
 
     @cached_property
     def transitions(self) -> CachedTransitions:
-        return CachedTransitions(self, self._level_of)
+        return CachedTransitions(self)
 
     def successors(self, key: int, failed: OnFailure | None = None) -> list[int]:
         """The second states of ``CachedTransitions.steps``."""

@@ -100,8 +100,11 @@ def _has_action_outside_limits(instance: Instance, formula: Ltl) -> bool:
     """Whether an action stands elsewhere than under ``[]<>`` or ``<>[]``."""
     if isinstance(formula, StepAtom):
         return bool(instance.reads(formula.term).after)
-    if under(formula, "always", "eventually") or under(formula, "eventually", "always"):
-        return False
+    if formula.op in ("always", "eventually"):
+        # The normal form distributes: the negation of WF becomes <>([]ENABLED A /\ []~A).
+        inner, junction = ("eventually", "or") if formula.op == "always" else ("always", "and")
+        if all(under(part, inner) for part in operands(formula.args[0], junction)):
+            return False
     return any(_has_action_outside_limits(instance, part) for part in formula.args)
 
 

@@ -19,8 +19,8 @@ from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.tableau import StreettPair
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
 from tlaverify.models.modelcheck.trees import TreeNode
-from tlaverify.models.states.instance import FAILURES, Instance
-from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import FAILURES, NotExplored, OutOfSteps
 from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import components
@@ -151,7 +151,8 @@ class _GeneratedSteps:
             parts = set(components(action.args[1], space.instance.own_definitions))
             variables = [v for v in space.instance.system.variables if ref(v) in parts]
             if len(variables) == len(parts) and _calls_only_next(action.args[0], space.instance):
-                self._action, self._subscript = (action.args[0], bindings), space.projection(variables)
+                # Different keys may hold values that cannot be compared, so the code tests the subscript.
+                self._action = action, bindings
         self._code: GroundCode | None = None
 
     def changes(self, key: int) -> frozenset[int] | None:
@@ -176,9 +177,9 @@ class _GeneratedSteps:
             # With other arguments than in Next, the action may have values that TLC cannot compare.
             if steps and not {*steps} <= {change for _, change in space.transitions.steps(key)}:
                 return None
-        except (*FAILURES, NotExplored, OutOfSteps, SyntaxError):
+        except (*FAILURES, NotExplored, OutOfSteps):
             return None
-        changes = frozenset(change for change in steps if change & self._subscript.mask)
+        changes = frozenset(steps)
         instance.count_calls(code.function)
         space.forest.store(self._tree, 0, key, state.reads, changes, size=4 + len(changes))
         return changes

@@ -21,8 +21,8 @@ from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Ste
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import CellSet, Memo, Projection
 from tlaverify.models.states.explore import State
-from tlaverify.models.states.instance import FAILURES
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.overrides.run import Moment
+from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState
 from tlaverify.models.systems.unfold import components
 
@@ -60,7 +60,7 @@ class _Action:
     successors: Callable[[State], list[State]]
     active: list[int]
     depends: Projection
-    by_level: bool
+    reads_run: bool
     trackable: bool
     cases: list[_Case] = field(default_factory=list)
     stores: bool = True
@@ -122,8 +122,8 @@ class _TrackingFailed(Exception):
 class CachedTransitions:
     """The next-state relation on keys.  The constructor raises NotExplored if it cannot be compiled."""
 
-    def __init__(self, space: KeySpace, level_of: Callable[[int], int] | None) -> None:
-        self._space, self._level_of = space, level_of
+    def __init__(self, space: KeySpace) -> None:
+        self._space = space
         self._actions = [self._compile(number) for number, _ in enumerate(space.instance.system.actions)]
         self._guards = self._new_guards()
         self._regroup = False
@@ -134,13 +134,13 @@ class CachedTransitions:
         instance = self._space.instance
         formula, variables = instance.system.actions[number].closed, instance.system.variables
         used = set(_active(formula, instance.definitions, set()))
-        by_level = instance.reads_level(formula)
+        reads_run = instance.reads_run(formula)
         action = _Action(
             number,
             instance.action(number),
             active=[i for i, variable in enumerate(variables) if variable in used],
-            depends=self._space.projection(variables if by_level else used),  # a level is of the whole state
-            by_level=by_level,
+            depends=self._space.projection(variables if reads_run else used),  # a level is of a whole state
+            reads_run=reads_run,
             trackable=instance.is_trackable(formula),
         )
         action.cases = [_Case(action, self._space.forest.tree(), (), (number, 0, 0))]
@@ -189,6 +189,9 @@ class CachedTransitions:
                     return action.number
             except NotExplored:
                 continue
+        for action in self._actions:
+            if action.reads_run:  # the registers have changed since the step
+                return action.number
         raise AssertionError("no action has this step")
 
     def adopt(self, results: Iterable[CaseResult]) -> None:
@@ -228,8 +231,8 @@ class CachedTransitions:
 
     def _changes(self, action: _Action, key: int) -> tuple[int, ...]:
         before, parts = self._space.state(key), self._space.layout.variables
-        if action.by_level and self._level_of is not None:
-            with self._space.instance.at_level(self._level_of(key)):
+        if action.reads_run and self._space.moment_of is not None:
+            with self._space.instance.run.at(Moment(self._space.moment_of(key).level)):
                 states = action.successors(before)
         else:
             states = action.successors(before)
@@ -276,7 +279,7 @@ class CachedTransitions:
         try:
             parts = ground_actions(instance, instance.system.actions[action.number].closed)
             codes = compile_ground(instance, parts, action=True)
-        except (NotExplored, SyntaxError, RecursionError):  # Python limits the nesting of expressions
+        except (NotExplored, RecursionError):
             return
         self._replace_cases(action, [[code] for code in codes])
 

@@ -17,12 +17,13 @@ from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
 from tlaverify.models.modelcheck.resources import Resources
-from tlaverify.models.modelcheck.results import DEADLOCK
+from tlaverify.models.modelcheck.results import DEADLOCK, CheckKind
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Expectations, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
+from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 
 ITERATIONS_PER_STATE: Final = 2_000
@@ -52,16 +53,14 @@ class Traversal:
         self._model, self._space, self._graph, self._checks = model, space, graph, checks
         self._workers, self._resources = workers, resources
         self.walked = 0
-        self.by_level = self.steps_by_level = False
-        """Whether the tests of states, or of steps, read the level."""
+        self.reads_run = False
+        """Whether a term uses the level, a register or a statistic.  States are then visited as in TLC."""
         self._more_initial: Iterator[int] | None = None
         self._upcoming: deque[int] = deque()
         """The initial states that were taken from ``_more_initial`` for waves, and are not visited yet."""
         self._may_read_ahead = True
         self._rest: Iterator[bool] | None = None
         """The unfinished expansion of the first state of the queue."""
-        self._started = False
-        """Whether all initial states are known."""
         self.reductions: tuple[str, ...] = ()
         self.ignored: tuple[str, ...] = ()
         """SYMMETRY and VIEW, if the model has them and a liveness property forbids their use."""
@@ -78,14 +77,15 @@ class Traversal:
     def prepare(self) -> None:
         """Call this once, after the checks are added.  Raises NotExplored."""
         model, evaluator = self._model, self._space.evaluator
-        predicates = (*model.constraints.values(), *(test.atom.term for test in self._checks.state_tests))
-        self.by_level = any(map(model.instance.reads_level, predicates))
-        steps = (
+        terms = (
             model.instance.system.next,
+            *model.constraints.values(),
             *model.action_constraints.values(),
-            *(test.atom.term for test in self._checks.step_tests),
+            *(c.formula for c in self._checks.open if c.formula and c.kind is not CheckKind.POSTCONDITION),
         )
-        self.steps_by_level = any(map(model.instance.reads_level, steps))
+        self.reads_run = any(map(model.instance.reads_run, terms))
+        if model.view is not None and model.instance.reads_run(model.view):
+            raise NotExplored("the VIEW depends on the run of TLC")
         self._constraints = [(name, evaluator(term)) for name, term in model.constraints.items()]
         self.action_constraints = [(n, evaluator(term)) for n, term in model.action_constraints.items()]
         used = {"SYMMETRY": model.symmetry, "VIEW": model.view}
@@ -100,12 +100,14 @@ class Traversal:
 
     @property
     def exhausted(self) -> bool:
-        return self._started and not self._graph.queue
+        return self._graph.is_started and not self._graph.queue
 
     def allow(self, iterations: int) -> None:
         """From now on, let generated code take so many iterations, and those of one batch."""
         self._model.instance.allow(
-            iterations + ITERATIONS_PER_STATE * STATES_PER_BATCH, charged_as=Operation.COMPILED_NODE
+            iterations + ITERATIONS_PER_STATE * STATES_PER_BATCH,
+            charged_as=Operation.COMPILED_NODE,
+            pulse=self._workers.memory.check,  # a single state may have millions of steps
         )
 
     def jobs(self, parallel: bool) -> int:
@@ -118,10 +120,10 @@ class Traversal:
         count, queued = len(known), len(queue)
         goal = min(limit, count + STATES_PER_BATCH, count + max(count, waves_from, 1))
         room = min(MAX_SUBMITTED, count // _WAVE_SHARE + 2, int((limit - count) / (2 * self._branching)))
-        closely = self._one_by_one > 0 or self._checks.failures or self.by_level or self.steps_by_level
+        closely = self._one_by_one > 0 or self._checks.failures or self.reads_run
         if closely or self._rest or count < waves_from:
             room = 0
-        started = self._started
+        started = self._graph.is_started
         room = min(room, queued if started else self._read_ahead(room))
         if room >= max(1, min(_MIN_WAVE, waves_from)):
             self._wave(room, limit, parallel)
@@ -197,7 +199,9 @@ class Traversal:
             while (key := self._upcoming.popleft() if self._upcoming else next(more, None)) is not None:
                 self._one_by_one -= 1
                 charge(Operation.TRANSITION, len(layout.cells) + len(self._checks.state_tests))
-                self._checks.test(self._checks.initial_tests, None, key, key)
+                if self._checks.initial_tests:
+                    with self._model.instance.run.at(Moment(1)):
+                        self._checks.test(self._checks.initial_tests, None, key, key)
                 if self._visit(None, key, True):
                     self._graph.roots.append(key)
                 self._workers.memory.check()
@@ -207,7 +211,7 @@ class Traversal:
         except NotExplored as error:
             self._checks.failed_initially(error)
             raise
-        self._started = True
+        self._graph.is_started = True
 
     def _expand(self, limit: float) -> None:
         graph, layout = self._graph, self._space.layout
@@ -239,13 +243,15 @@ class Traversal:
         if self._checks.liveness:
             others = [after for after in allowed if allowed[after] and after != key]
             graph.edges.add([(key, *others)])
+            if self.reads_run:
+                graph.queued_after[key] = len(graph.queue) - 1
         graph.queue.popleft()
         self._one_by_one -= 1
 
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
-        if self.steps_by_level:
-            with self._model.instance.at_level(self._graph.level(key)):
+        if self.reads_run:
+            with self._model.instance.run.at(Moment(self._graph.level(key))):
                 allowed = self._allow_step(key, after)
         else:
             allowed = self._allow_step(key, after)
@@ -275,8 +281,9 @@ class Traversal:
 
     def _admit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Evaluate the invariants in a state.  Returns whether it is allowed and within the constraints."""
-        if self.by_level:
-            with self._model.instance.at_level(len(self._graph.path(parent)) + 1):
+        if self.reads_run:
+            level = 1 if parent is None else self._graph.level(parent) + 1
+            with self._model.instance.run.at(Moment(level)):
                 self._checks.test(self._checks.state_tests, parent, key, key)
                 return allowed and self._within(self._constraints, parent, key, key)
         self._checks.test(self._checks.state_tests, parent, key, key)

@@ -3,33 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from itertools import pairwise, product
 
-from tlaverify.kernel.rewrite import with_symbols
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    declared_symbol,
-    is_builtin,
-    negation,
-)
+from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, negation
 from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.models.modelcheck.evaluator import ModelEvaluator
 from tlaverify.models.modelcheck.liveness import StateLasso
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import Violation
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_lasso
 from tlaverify.models.states.assuming import continuations
-from tlaverify.models.states.compile.exact import has_own_rule
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
@@ -161,40 +148,16 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
 
     The evaluator checks the initial state, every step, and the formula with its fairness conditions.
     """
-    instance = space.instance
-    system, meaning = instance.system, instance.interpretation()
-
-    def needs_new_symbol(symbol: Symbol) -> bool:
-        """The evaluator has its own rules for Nat and Cardinality, and expands no constant."""
-        if symbol.kind is Kind.DEFINED:
-            return symbol in instance.replaced and has_own_rule(symbol)
-        return has_own_rule(symbol) or symbol in meaning.definitions
-
-    given = (*meaning.constants, *meaning.definitions)
-    kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
-    new = {
-        s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
-        for s in given
-        if needs_new_symbol(s)
-    }
-    if new:
-        meaning = replace(
-            meaning,
-            constants={new.get(s, s): v for s, v in meaning.constants.items()},
-            definitions={
-                new.get(s, s): replace(d, symbol=new.get(s, s), body=with_symbols(d.body, new))
-                for s, d in meaning.definitions.items()
-            },
-        )
+    system, evaluator = space.instance.system, ModelEvaluator(space.instance)
     keys = lasso.keys if lasso.loop < len(lasso.keys) - 1 else (*lasso.keys, lasso.keys[-1])
-    states = [dict(zip(system.variables, space.state(key), strict=True)) for key in keys]
+    states = [space.state(key) for key in keys]
     reasons: list[str] = []
 
     def atom(part: StepAtom, step: int) -> bool | None:
         if keys[step] == keys[step + 1] and (is_builtin(part.term, "[]_") or is_builtin(part.term, "<<>>_")):
             return is_builtin(part.term, "[]_")
-        here = replace(meaning, state=states[step], next_state=states[step + 1], bound=dict(part.bindings))
-        value = truth(with_symbols(part.term, new), here)
+        with space.instance.run.at(space.moment_of(keys[step])) if space.moment_of else nullcontext():
+            value = evaluator.truth(part.term, part.bindings, states[step], states[step + 1])
         if isinstance(value, Undefined):
             reasons.append(value.reason)
             return None

@@ -21,7 +21,7 @@ from itertools import groupby
 from math import inf
 from typing import Any, Final, Generic, NoReturn, TypeVar
 
-from tlaverify.kernel.meter import METER
+from tlaverify.kernel.meter import METER, Operation
 from tlaverify.models.modelcheck.channel import MessageChannel
 from tlaverify.models.modelcheck.resources import MemoryWatch
 from tlaverify.models.modelcheck.space import StateSpace
@@ -156,7 +156,7 @@ class WaveWorkers:
             self._tell([], news)
         for pid in list(self._channels):
             for number, index, result, news, notes in self._receive(pid):
-                self._space.instance.note_all(*notes)
+                self._space.instance.note_all(notes)
                 if number in self._shared:
                     self._shared[number].done[index] = result
                 if news:
@@ -271,8 +271,8 @@ class WaveWorkers:
         elif (index := self._claim(batch)) is None:
             del self._shared[batch.number]
         else:
-            instance.allow(_ITERATIONS)
+            instance.allow(_ITERATIONS, charged_as=Operation.COMPILED_NODE, pulse=self.memory.check)
             result = batch.function(batch.chunks[index])
-            notes = instance.departures, instance.relied, instance.reach.cut
+            notes = instance.take_notes()
             channel.send((batch.number, index, result, self._take_news(), notes))
             self.pulse()

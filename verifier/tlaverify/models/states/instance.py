@@ -4,20 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import replace
 from functools import cached_property
 from math import isqrt
-from typing import Any, Final
+from pathlib import Path
+from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
+from tlaverify.kernel.term import Kind, Str, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.language.semantics.readings import original_name
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import (
@@ -35,37 +34,44 @@ from tlaverify.models.states.compile.computed import runtime, steps
 from tlaverify.models.states.compile.exact import SymbolValues
 from tlaverify.models.states.compile.expressions import TermCompiler
 from tlaverify.models.states.compile.facts import Reads, TermProperties
-from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.explore import Reached, State, explore
-from tlaverify.models.states.problems import INFINITE, MIXED, REORDERED, AssertionFailed, Fault, NotExplored
+from tlaverify.models.states.overrides.files import DataError
+from tlaverify.models.states.overrides.run import Moment, TlcRun
+from tlaverify.models.states.problems import (
+    FAILURES,
+    INFINITE,
+    MIXED,
+    REORDERED,
+    AssertionFailed,
+    Disputed,
+    Fault,
+    NotExplored,
+)
 from tlaverify.models.states.tracking import KEPT, TrackedSuccessor
 from tlaverify.models.systems.system import Action, TransitionSystem
 
-FAILURES = (
-    Unlisted,
-    KeyError,
-    IndexError,
-    TypeError,
-    ValueError,
-    AttributeError,
-    ArithmeticError,
-    RecursionError,
-    MemoryError,
-    NameError,
-)
-"""Exceptions that generated code raises for an undefined value or an untranslatable definition."""
-_TLC_ERRORS = (NoValue, KeyError)
-"""The failures that also stop TLC."""
+_TLC_ERRORS = (NoValue, KeyError, Disputed)
+"""The failures of a TLC model that the evaluator may not overrule."""
 
 _TYPICAL_NODES: Final = 50
 _NODES_PER_CHARGE: Final = 20_000
 """A charge costs as much as a small evaluation, so the work of many is charged at once."""
 _COMPILATION_CALLS: Final = 200
 """Compiling a term takes about as long as calling its code this often."""
+
+
+class Notes(NamedTuple):
+    """What an evaluation leaves behind besides its value."""
+
+    departures: tuple[str, ...]
+    relied: tuple[str, ...]
+    cut: bool
+    printed: tuple[str, ...]
+    digests: Mapping[Path, str]
 
 
 class Instance:
@@ -103,23 +109,40 @@ class Instance:
         self.order = Order((*self.names, *_names_in(system.module)))
         self._source = GeneratedCode(Places(system.module.scope))
         self.reach = reach or Reach()
-        definitions = {**system.definitions, **_calls_of_originals(system.definitions), **self.replaced}
+        definitions = {**system.definitions, **self.replaced}
         for symbol in constants:
             definitions.pop(symbol, None)
-        self._meaning = SymbolValues(
-            self.constants, definitions, lambda: self._writer.names["step"](), self.order, self.replaced
-        )
-        known = runtime(self.order, self.reach, self._meaning.departures, like_tlc)
-        known.update(at_next_level=self._at_next_level, KEPT=KEPT, TrackedSuccessor=TrackedSuccessor)
         facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        self.run: Final = TlcRun(self.order, {}, like_tlc)
+        self._meaning = SymbolValues(
+            self.constants, definitions, lambda: self._writer.names["step"](), self.run, facts
+        )
+        known = runtime(self.run, self.reach)
+        known.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor)
         self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
         self._uncharged = 0
+        self.work_done = 0
+        """An estimate of the nodes that generated code has evaluated."""
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
+
+    def for_system(self, system: TransitionSystem) -> Instance:
+        """An instance of another system, with the same constants and surroundings."""
+        other = Instance(
+            system,
+            self.constants,
+            self.replaced,
+            self.reach,
+            self.names,
+            in_order=self.in_order,
+            like_tlc=self.run.like_tlc,
+        )
+        other.run.config, other.run.files = self.run.config, self.run.files
+        return other
 
     def specified(self) -> Instance:
         """The instance without the configuration's replacements for definitions such as Nat."""
@@ -142,17 +165,18 @@ class Instance:
     def note_departure(self, text: str) -> None:
         self._meaning.departures[text] = None
 
-    def note_all(self, departures: Iterable[str], relied: Iterable[str], cut: bool) -> None:
-        """Take over what a copy of this instance has met in another process."""
-        self._meaning.departures.update(dict.fromkeys(departures))
-        self._writer.facts.relied.update(dict.fromkeys(relied))
-        self.reach.cut |= cut
+    def take_notes(self) -> Notes:
+        """What this copy of an instance has met in a worker, for ``note_all`` in the main process."""
+        printed, self.run.printed = tuple(self.run.printed), {}
+        return Notes(self.departures, self.relied, self.reach.cut, printed, self.run.files.digests)
 
-    @property
-    def registers(self) -> dict[tuple[Value, Value], Value]:
-        """The values of ``TLCGet(name)[field]`` that are known.  The caller may add some."""
-        found: dict[tuple[Value, Value], Value] = self._writer.names["registers"]
-        return found
+    def note_all(self, notes: Notes) -> None:
+        self._meaning.departures.update(dict.fromkeys(notes.departures))
+        self._writer.facts.relied.update(dict.fromkeys(notes.relied))
+        self.reach.cut |= notes.cut
+        self.run.files.digests.update(notes.digests)
+        for line in notes.printed:
+            self.run.add_line(line)
 
     def note_value(self, value: Value) -> None:
         """Record a departure if TLC cannot store this value of a variable."""
@@ -201,8 +225,8 @@ class Instance:
 
     def all_initial(self) -> Iterable[State]:
         """Like ``initial``, with every outcome of each random choice."""
-        if self.reads_level(self.system.init):
-            with self.at_level(0):  # as in TLC, where no state exists yet
+        if self.reads_run(self.system.init):
+            with self.run.at(Moment(0)):  # as in TLC, where no state exists yet
                 return self._enumerated(lambda _: self.initial(), self.system.init)(())
         if not self._writer.facts.random(self.system.init):
             return self.initial()
@@ -211,9 +235,9 @@ class Instance:
     def _enumerated(
         self, generator: Callable[[State], Iterator[State]], formula: Term
     ) -> Callable[[State], list[State]]:
-        names, compiled = self._writer.names, generator
+        compiled = generator
         if self._writer.facts.random(formula):
-            generator = names["dice"].all_outcomes(generator)
+            generator = self.run.dice.all_outcomes(generator)
 
         def states(state: State) -> list[State]:
             self.count_calls(compiled)
@@ -229,26 +253,9 @@ class Instance:
         """Whether TLC draws a random value when it takes a step."""
         return self._writer.facts.random(self.system.next)
 
-    def reads_level(self, term: Term) -> bool:
-        """Whether the term reads ``TLCGet("level")``."""
-        return self._writer.facts.by_level(term)
-
-    @contextmanager
-    def at_level(self, level: int) -> Iterator[None]:
-        """Give ``TLCGet("level")`` a value inside the ``with``.  Outside, it has none."""
-        names = self._writer.names
-        before, names["level"] = names["level"], level
-        try:
-            yield
-        finally:
-            names["level"] = before
-
-    def _at_next_level(self, find: Callable[[], Any]) -> Any:
-        """Evaluate a primed term that reads the level."""
-        if (level := self._writer.names["level"]) is None:
-            return find()
-        with self.at_level(level + 1):
-            return find()
+    def reads_run(self, term: Term) -> bool:
+        """Whether the term uses the level, a register or a statistic, so that its value may not be cached."""
+        return self._writer.facts.reads_run(term)
 
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""
@@ -256,12 +263,12 @@ class Instance:
 
     @property
     def definitions(self) -> Mapping[Symbol, Definition]:
-        """The system's definitions after the replacements, without those that have a value."""
+        """The system's definitions after the replacements, without those with a value or an override."""
         return self._writer.facts.definitions
 
     @cached_property
     def own_definitions(self) -> Mapping[Symbol, Definition]:
-        """``definitions`` without the library's.  Unfolding those would bypass their implementations."""
+        """``definitions`` without the library's.  Those would only confuse a report."""
         library = library_modules()
         return {s: d for s, d in self.definitions.items() if s.scope not in library or s in self.replaced}
 
@@ -270,7 +277,7 @@ class Instance:
         holds = self.predicate(term, params)
         if not self._writer.facts.random(term):
             return holds
-        outcomes = self._writer.names["dice"].all_outcomes(lambda args: [self.call(holds, *args)])
+        outcomes = self.run.dice.all_outcomes(lambda args: [self.call(holds, *args)])
 
         def always(*args: Any) -> bool:
             if not self.call(holds, *args):
@@ -283,9 +290,7 @@ class Instance:
 
     def interpretation(self) -> Interpretation:
         """The constants and definitions for the evaluator, which shares no code with generated functions."""
-        return Interpretation(
-            self._meaning.constants, definitions=self._meaning.definitions, order=self.order
-        )
+        return self._meaning.interpretation()
 
     def explore(
         self,
@@ -298,14 +303,19 @@ class Instance:
         return explore(self, limit, keep, until, allow)
 
     def allow(
-        self, count: int | None, answers: int | None = None, charged_as: Operation | None = None
+        self,
+        count: int | None,
+        answers: int | None = None,
+        charged_as: Operation | None = None,
+        pulse: Callable[[], None] = lambda: None,
     ) -> None:
         """From now on, raise OutOfSteps after ``count`` iterations, or after the evaluator was asked for
         ``answers`` values that generated code cannot compute.  None sets no limit.
 
         charged_as  what the meter counts for each iteration of a long evaluation.
+        pulse       is called with each such charge.
         """
-        self._writer.names["step"] = steps(count, charged_as)
+        self._writer.names["step"] = steps(count, charged_as, pulse)
         self._meaning.answers = answers
 
     @contextmanager
@@ -407,10 +417,6 @@ class Instance:
         elements: Sequence[Value] = self.call(lambda: list(self._writer.names["each"](found)))
         return elements
 
-    def is_native(self, term: Term) -> bool:
-        """Whether generated code ignores the definition of the term's outermost operator."""
-        return self._writer.facts.standard_name(term) in NATIVE | AS_IN_TLC
-
     def _function(self, term: Term, params: Sequence[Symbol], write: Callable[..., str]) -> Any:
         w = self._writer
 
@@ -439,7 +445,7 @@ class Instance:
 
     def is_trackable(self, term: Term) -> bool:
         """Whether the states alone determine the term's value."""
-        return not self.reads_level(term) and not self._writer.facts.random(term)
+        return not self.reads_run(term) and not self._writer.facts.random(term)
 
     def tracked(
         self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool
@@ -479,6 +485,7 @@ class Instance:
         self._uncharged += calls * self._sizes.get(function, 1)
         if self._uncharged > _NODES_PER_CHARGE:
             nodes, self._uncharged = self._uncharged, 0
+            self.work_done += nodes
             charge(Operation.COMPILED_NODE, nodes)
 
     def value(self, term: Term) -> Value:
@@ -508,6 +515,8 @@ class Instance:
     def _compiling(self, write: Callable[[], Any]) -> Any:
         try:
             return write()
+        except SyntaxError:  # Python limits the nesting of expressions
+            raise NotExplored("a formula is nested too deeply", self.system.place) from None
         except FAILURES as error:
             raise self.failure(error) from None
 
@@ -515,6 +524,8 @@ class Instance:
         """The error to raise for an exception of generated code, with the place in the module."""
         term, place = self._source.place_of(error)
         words = _words(error)
+        if isinstance(error, DataError):
+            return NotExplored(words, error.place or place, (error.hint,))
         hints = (error.hint,) if isinstance(error, Undecided) and error.hint else ()
         fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
         if isinstance(error, AssertionFailed):
@@ -522,22 +533,6 @@ class Instance:
         if term is None:
             return NotExplored(words, place, hints, fault)
         return self._source.refused(term, words, place, hints, fault)
-
-
-def _calls_of_originals(definitions: Mapping[Symbol, Definition]) -> dict[Symbol, Definition]:
-    """Define the copies of native operators by the originals: ``I(n)!Assert(p, m) == Assert(p, m)``.
-
-    An INSTANCE with parameters copies every definition, and a copy has no native implementation.
-    """
-    native = NATIVE | AS_IN_TLC
-    originals = {(s.scope, s.name): s for s in definitions if (s.scope, s.name) in native}
-    calls = {}
-    for symbol, copy in definitions.items():
-        original = originals.get(original_name(symbol), symbol)
-        own = copy.params[len(copy.params) - original.arity :]
-        if original != symbol and not any(p.arity for p in own):
-            calls[symbol] = replace(copy, body=Apply(original, tuple(map(ref, own))), recursive=False)
-    return calls
 
 
 def _names_in(module: ModuleInfo) -> Iterator[str]:

@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
-from tlaverify.models.evaluate.values import NoValue, Undecided
+from tlaverify.models.evaluate.values import NoValue, Undecided, Unlisted
 
 # What an exploration has done although TLC stops with an error there.  ``docs/from-tlc.md`` has the table.
 UNBOUNDED: Final = "TLC cannot evaluate a quantifier or CHOOSE without a set"
@@ -22,7 +22,25 @@ MUCH_FAIRNESS: Final = "TLC cannot check liveness under more than 30 strong fair
 # Where TLC may have another value.
 SAMPLED: Final = "a random choice has too many outcomes, so only some were tried"
 COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
-PRINTED: Final = "ToString of a set or function may differ in TLC, which shows how it was built"
+PRINTED: Final = "the text of a set or function may differ in TLC, which shows how it was built"
+COUNTER: Final = "a register that accumulates may differ in TLC, which evaluates some terms more often"
+GENERATED: Final = "TLC may count more generated states, because it generates some steps several times"
+JSON_NUMBER: Final = "TLC changes a number in JSON that is no integer of 32 bits; this exploration does not"
+CAUSAL: Final = "CausalOrder may put concurrent entries in another order than TLC"
+
+FAILURES = (
+    Unlisted,
+    KeyError,
+    IndexError,
+    TypeError,
+    ValueError,
+    AttributeError,
+    ArithmeticError,
+    RecursionError,
+    MemoryError,
+    NameError,
+)
+"""Exceptions that generated code raises for an undefined value or an untranslatable definition."""
 
 
 class OutOfSteps(Exception):
@@ -38,6 +56,10 @@ class Fault(Enum):
 
 class AssertionFailed(NoValue):
     """Generated code evaluated ``Assert(FALSE, message)``."""
+
+
+class Disputed(Unlisted):
+    """TLA+ gives the term a value, but TLC has another or none.  So a model may not ask the evaluator."""
 
 
 class Unspecified(NoValue, Undecided):

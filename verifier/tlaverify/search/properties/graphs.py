@@ -14,8 +14,8 @@ from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, is_b
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import STEPS_PER_STATE, State
-from tlaverify.models.states.instance import FAILURES, Instance
-from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import FAILURES, NotExplored, OutOfSteps
 from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.system import TransitionSystem
 

@@ -28,7 +28,6 @@ _MAX_UNCOUNTED_SIZE: Final = 16
 
 _MAX_CACHED_SIZE: Final = 512
 """Constant sets up to this size, such as the quorums, are enumerated once and reused by every loop."""
-_CARDINALITY: Final = ("FiniteSets", "Cardinality")
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,11 +78,14 @@ def loops(
         if guard is None:
             raise w.refuse(term, "a variable ranges over all values")
         member, body = guard
-        w.departures[UNBOUNDED] = None
         through, element = items(w, member.args[1], here, ordered)
         parts = member.args[0].args if is_builtin(member.args[0], "<<>>") else (member.args[0],)
         own = [p.op for p in parts if isinstance(p, Apply)]
         several = is_builtin(member.args[0], "<<>>")
+        if not several:  # a tuple comes from ``\E <<x, y>> \in S``, which TLC knows
+            through = _departing(w, UNBOUNDED, through)
+        elif element.length != len(parts):
+            through = f"tuples({through}, {len(parts)})"
         names.update({s: (Var("") if several else element).named(w.fresh("x")) for s in own})
         text = ", ".join(names[s].text for s in own)
         out.append(Loop(f"({text},)" if several else text, through))
@@ -152,14 +154,14 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
         return text
     infinite = any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds)
     ranges = range_of_numbers(w, term, here) if infinite else None
-    if any(b.domain is not None and w.facts.infinite(b.domain) for b in term.bounds):
-        w.departures[INFINITE] = None
     partly = infinite and ranges is None
     through, inner, body = loops(w, term, here, partly, ranges)
     word = "all" if term.binder is Binder.FORALL else "any"
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
+    if any(b.domain is not None and w.facts.infinite(b.domain) for b in term.bounds):
+        text = _departing(w, INFINITE, text)
     return f"conclusive({text}, {word == 'any'})" if partly else text
 
 
@@ -229,7 +231,7 @@ def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     for part in conjuncts(term.body):
         sides = [part.args, part.args[::-1]] if isinstance(part, Apply) and is_builtin(part, "=") else []
         for count, size in sides:
-            if not isinstance(count, Apply) or w.facts.standard_name(count) != _CARDINALITY:
+            if not w.facts.calls(count, "FiniteSets", "Cardinality"):
                 continue
             if count.args == (chosen,) and term.bounds[0].symbol not in size.free:
                 return f"SubsetsOfSize({w.raw(domain.args[0], here)}, {w.value(size, here)})"
@@ -264,11 +266,16 @@ def _choose(w: TermCompiler, term: Bind, here: CodeScope) -> str:
         name = w.fresh("f")
         inner = here.binding({term.bounds[0].symbol: Var(name, raw=True)})
         return lazy_function(w, function, inner, name, w.lazily)
-    w.departures[UNBOUNDED] = None
     guard = _guard(Binder.EXISTS, term.body, frozenset((term.bounds[0].symbol,)))
+    candidates = "ATOMS"
     if guard is not None and guard[0].args[0] == ref(term.bounds[0].symbol):
-        return f"choose({w.raw(guard[0].args[1], here)}, {_test(w, term, here)})"
-    return f"choose(ATOMS, {_test(w, term, here)})"
+        candidates = w.raw(guard[0].args[1], here)
+    return _departing(w, UNBOUNDED, f"choose({candidates}, {_test(w, term, here)})")
+
+
+def _departing(w: TermCompiler, departure: str, text: str) -> str:
+    """Let an expression note a departure when it is evaluated.  Unreached code is no error for TLC."""
+    return f"(depart({departure!r}) or {text})" if w.like_tlc else text
 
 
 def _function(w: TermCompiler, term: Bind, here: CodeScope) -> str:

@@ -8,14 +8,13 @@ therefore finds a failing Assert or an undefined value also after a case that is
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import cases, is_guard
-from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -26,8 +25,7 @@ def has_branches(w: TermCompiler, term: Term) -> bool:
     r"""Whether TLC reaches a ``\/`` or an ``\E`` when it splits the formula."""
     if term not in w.branching:
         if (definition := w.facts.definition(term)) is not None and definition.recursive:
-            native = w.facts.standard_name(term) in (*NATIVE, *AS_IN_TLC)
-            w.branching[term] = not native and any(map(_is_choice, w.facts.all_of(definition.body)))
+            w.branching[term] = any(map(_is_choice, w.facts.all_of(definition.body)))
         else:
             w.branching[term] = _is_choice(term) or any(has_branches(w, part) for part in _parts(w, term))
     return w.branching[term]
@@ -48,7 +46,7 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
         return ()
     if (definition := w.facts.definition(term)) is not None:
         evaluated_once = not term.args and w.facts.constant(term)
-        if evaluated_once or w.facts.standard_name(term) in NATIVE:
+        if evaluated_once:
             return ()
         return (expand_call(definition, term.args),)
     if is_builtin_of(term, ("=>", "IF")):
@@ -113,7 +111,11 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if is_builtin(term, "=>"):
         return f"(not {w.truth(args[0], here)} or {write(args[1])})"
     if is_builtin(term, "IF"):
-        return f"({write(args[1])} if {w.truth(args[0], here)} else {write(args[2])})"
+        arms, rest = [], cast(Term, term)
+        while is_builtin(rest, "IF"):  # a long chain must not nest its parentheses
+            test, value, rest = rest.args
+            arms.append(f"{write(value)} if {w.truth(test, here)} else ")
+        return f"({''.join(arms)}{write(rest)})"
     if is_builtin(term, "CASE"):
         parts = [w.truth(part, here) if is_guard(term, i) else write(part) for i, part in enumerate(args)]
         return cases(w, args, parts)

@@ -20,7 +20,6 @@ def cases(w: TermCompiler, args: tuple[Term, ...], parts: Sequence[str]) -> str:
     """A CASE from its translated parts: pairs of a test and a value, then perhaps the value for OTHER."""
     if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
         return f"case({', '.join(f'lambda: {p}' for p in parts)})"
-    out = parts[-1] if len(parts) % 2 else "no_case()"
-    for test, value in reversed(list(zip(parts[::2], parts[1::2], strict=False))):
-        out = f"({value} if {test} else {out})"
-    return out
+    arms = (f"{value} if {test} else " for test, value in zip(parts[::2], parts[1::2], strict=False))
+    other = parts[-1] if len(parts) % 2 else "no_case()"
+    return f"({''.join(arms)}{other})"

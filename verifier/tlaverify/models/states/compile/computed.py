@@ -18,6 +18,7 @@ from tlaverify.models.evaluate.lazy import (
     NAT,
     STRING,
     FunctionSet,
+    Interval,
     Powerset,
     Product,
     RecordSet,
@@ -32,7 +33,6 @@ from tlaverify.models.evaluate.values import (
     Function,
     LazySet,
     NoValue,
-    Order,
     Undecided,
     Unlisted,
     Value,
@@ -42,12 +42,13 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.evaluate.work import Work
 from tlaverify.models.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
-from tlaverify.models.states.compile.equality import MAX_SET_SIZE, in_domain, member, rules, same, tlc_rules
 from tlaverify.models.states.compile.exact import or_evaluator
-from tlaverify.models.states.compile.library import library
 from tlaverify.models.states.compile.membership import kind_inside, plain
 from tlaverify.models.states.compile.quantified import numbers
-from tlaverify.models.states.problems import OVERFLOW, OutOfSteps
+from tlaverify.models.states.equality import MAX_SET_SIZE, in_domain, member, rules, same, tlc_rules
+from tlaverify.models.states.overrides.functions import as_set, merge
+from tlaverify.models.states.overrides.run import TlcRun
+from tlaverify.models.states.problems import OVERFLOW, Disputed, OutOfSteps
 
 
 class Computed(dict[Value, Value]):
@@ -111,6 +112,8 @@ def apply(f: Any, x: Any) -> Any:
         if type(x) is int and 0 < x <= len(f):
             return f[x - 1]
         raise NoValue(f"a sequence of length {len(f)} is applied to {to_text(x)}")
+    if type(f) is str:
+        raise Unlisted(f"the string {to_text(f)} is applied like a function")
     return f[x]
 
 
@@ -176,11 +179,19 @@ def _multiply(a: int, b: int) -> int:
 
 def _union(sets: Iterable[Value]) -> frozenset[Value]:
     out: set[Value] = set()
-    for s in sets:
+    for s in as_set(sets):
         if type(s) is not frozenset:
             raise Unlisted(f"UNION of a set with the element {to_text(s)}, which is not a set")
         out |= s
     return frozenset(out)
+
+
+def _tuples(elements: Iterable[Value], length: int) -> Iterator[Value]:
+    """The elements for a pattern such as ``<<x, y>>``.  Python would also unpack a set or a string."""
+    for element in elements:
+        if type(element) is not tuple or len(element) != length:
+            raise Disputed(f"{to_text(element)} is not a tuple of length {length}")
+        yield element
 
 
 def _conclusive(found: bool, decides: bool) -> bool:
@@ -212,9 +223,11 @@ def _case(*parts: Callable[[], Any]) -> Any:
     return first
 
 
-def _not_boolean(value: Any) -> bool:
-    """Raise Undecided for a formula whose value is not a Boolean."""
-    raise Undecided(f"{to_text(value)} is neither TRUE nor FALSE")
+class _Truth(dict[Value, bool]):
+    """Converts TRUE and FALSE to Python's values, faster than a function does."""
+
+    def __missing__(self, value: Value) -> bool:
+        raise Undecided(f"{to_text(value)} is neither TRUE nor FALSE")
 
 
 def _fail(what: str) -> Any:
@@ -229,17 +242,21 @@ _UNITS_PER_CHARGE: Final = 10_000 * Operation.COMPILED_NODE
 """Loops are charged every few nominal milliseconds.  Shorter ones cost only the price of the call."""
 
 
-def steps(count: int | None, charged_as: Operation | None = None) -> Callable[[], None]:
+def steps(
+    count: int | None, charged_as: Operation | None = None, pulse: Callable[[], None] = lambda: None
+) -> Callable[[], None]:
     """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
 
     The function is an iterator's ``__next__``, the cheapest kind of call in Python.
 
     charged_as  what the meter counts for each call, so that even one long evaluation can be paused.
+    pulse       is called with each charge.
     """
 
     def block(operation: Operation, size: int, left: int) -> Iterator[None]:
         if left != count:
             charge(operation, size)
+            pulse()
         return itertools.repeat(None, min(left, size))
 
     def spent() -> None:
@@ -255,9 +272,9 @@ def steps(count: int | None, charged_as: Operation | None = None) -> Callable[[]
     return itertools.chain(allowed, iter(spent, 0)).__next__
 
 
-def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: bool) -> dict[str, Any]:
-    """The names that generated code can use.  For the last two arguments see ``Instance``."""
-
+def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
+    """The names that generated code can use."""
+    order, departures, like_tlc = run.order, run.departures, run.like_tlc
     work = Work(steps=sys.maxsize, size=MAX_SET_SIZE, order=order)
 
     def each(s: Any) -> Iterable[Value]:
@@ -328,7 +345,7 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         "fail": _fail,
         "case": _case,
         "no_case": _no_case,
-        "no_truth": _not_boolean,
+        "TRUTH": _Truth({TRUE: True, FALSE: False}),
         "Boolean": Boolean,
         "Powerset": Powerset,
         "FunctionSet": FunctionSet,
@@ -346,6 +363,10 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         "plain": plain,
         "reached": reached,
         "possible": possible,
-        **library(order, departures),
+        "run": run,
+        "depart": departures.setdefault,
+        "merged": merge,
+        "tuples": _tuples,
+        "Interval": Interval,
         **(tlc_rules if like_tlc else rules),
     }

@@ -15,7 +15,6 @@ from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import cases, is_guard
 from tlaverify.models.states.compile.facts import is_constructor
-from tlaverify.models.states.compile.library import NATIVE
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -35,7 +34,7 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
         return not first.recursive and has_lazy_entries(w, lets.inline(first, rest), here)
     if (definition := w.facts.definition(term)) is not None:
         assert isinstance(term, Apply)
-        if definition.recursive or w.facts.standard_name(term) in NATIVE:
+        if definition.recursive:
             return False
         return has_lazy_entries(w, expand_call(definition, term.args), here)
     if is_builtin(term, "IF"):

@@ -7,15 +7,20 @@ value of the term, because it reasons about all sufficiently large numbers at on
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from typing import Any, Final
 
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
+from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.models.evaluate.library import NATIVE
-from tlaverify.models.evaluate.machine import as_truth
+from tlaverify.models.evaluate.machine import Implementation, as_truth
 from tlaverify.models.evaluate.show import explicit
-from tlaverify.models.evaluate.values import NoValue, Order, Undecided, Undefined, Value
+from tlaverify.models.evaluate.values import NoValue, Undecided, Undefined, Value
+from tlaverify.models.states.compile.facts import TermProperties
+from tlaverify.models.states.overrides.evaluated import for_evaluator
+from tlaverify.models.states.overrides.run import TlcRun
 from tlaverify.models.states.problems import INFINITE, OutOfSteps
 
 _MAX_STEPS: Final = 100_000
@@ -34,8 +39,7 @@ class SymbolValues:
     """The interpretation of an instance's symbols for the evaluator.
 
     count  called once for each unit of work (``computed.steps``).
-    order  the order of values in which CHOOSE tries them.
-    replaced  the symbols that a TLC configuration defines anew.
+    facts  says which of the definitions are replaced or overridden.
 
     ``answers`` is the number of answers that may still be asked for, None for any number.  For ``departures``
     see ``Instance``.
@@ -46,22 +50,39 @@ class SymbolValues:
         constants: Mapping[Symbol, Value],
         definitions: Mapping[Symbol, Definition],
         count: Callable[[], None],
-        order: Order,
-        replaced: Iterable[Symbol] = (),
+        run: TlcRun,
+        facts: TermProperties,
     ) -> None:
         self.given: Final = constants
-        self.departures: Final[dict[str, None]] = {}
+        self.run: Final = run
+        self.departures: Final = run.departures
         self.constants: Final = dict(constants)
         self.definitions: Final = dict(definitions)
         self.count: Final = count
-        self.order: Final = order
+        self._in_order: Final = facts.like_tlc
+        self._overrides: Final[dict[Symbol, Implementation]] = {}
         self.answers: int | None = None
-        self.usable: Final = not any(map(has_own_rule, (*constants, *replaced)))
+        self.usable: Final = not any(map(has_own_rule, (*constants, *facts.replaced)))
+        for symbol in definitions:
+            if (row := facts.override_of(symbol)) is not None:
+                self._overrides[symbol] = for_evaluator(row, run)
+                if row.differs or row.placeholder or is_project_copy(symbol):
+                    del self.definitions[symbol]
         for symbol in constants:
             if symbol.kind is Kind.DEFINED:
                 own = Symbol(f"{symbol.name}!value", Kind.CONSTANT, scope=symbol.scope)
                 self.constants[own] = constants[symbol]
                 self.definitions[symbol] = Definition(symbol, (), ref(own))
+
+    def interpretation(self) -> Interpretation:
+        """The meaning of all but the variables."""
+        return Interpretation(
+            self.constants,
+            definitions=self.definitions,
+            order=self.run.order,
+            overrides=self._overrides,
+            first_arm=self._in_order,
+        )
 
 
 class ExactTerm:
@@ -111,14 +132,12 @@ class ExactTerm:
             self._meaning.count()
         found = evaluate(
             self._term,
-            Interpretation(
-                self._meaning.constants,
-                _values(self._now, now),
-                _values(self._after, after),
-                self._meaning.definitions,
+            replace(
+                self._meaning.interpretation(),
+                state=_values(self._now, now),
+                next_state=_values(self._after, after),
                 steps=_MAX_STEPS,
                 bound=_values(self._bound, bound),
-                order=self._meaning.order,
             ),
         )
         if self._truth:

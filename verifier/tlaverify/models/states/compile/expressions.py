@@ -39,14 +39,14 @@ from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.entries import has_lazy_entries, lazily
 from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.models.states.compile.facts import TermProperties
-from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.models.states.compile.library import call_override
 from tlaverify.models.states.compile.membership import Sets, kind_in
 from tlaverify.models.states.compile.memos import remembering
 from tlaverify.models.states.compile.operators import FORMULAS, value_of
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var, kind_name
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.problems import UNBOUNDED, NotExplored
 from tlaverify.obligations.recursion import for_given_operators
 
 _MAX_DEPTH: Final = 30
@@ -123,7 +123,7 @@ class TermCompiler:
             text = self.value(term, here)
             if self.facts.constant(term) and type(self.constant(term)) in (int, str):
                 return f"fail({f'{text} is neither TRUE nor FALSE'!r})"
-            return f"({text} is TRUE or {text} is not FALSE and no_truth({text}))"
+            return f"TRUTH[{text}]"
         return self._outlined(term, here) or self._truth(term, here)
 
     def with_fallback(self, term: Term, here: CodeScope, text: str, truth: bool = True) -> str:
@@ -158,12 +158,10 @@ class TermCompiler:
         if isinstance(term, Let):
             return lets.let(self, term, here, self.truth)
         assert isinstance(term, Apply)
-        if (in_tlc := self._as_in_tlc(term, here)) is not None:
-            return in_tlc
+        if (row := self.facts.override(term)) is not None:
+            return call_override(self, row, term, here)
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.truth)
-        if (standard := self.facts.standard_name(term)) in NATIVE:
-            return NATIVE[standard](self, term.args, here)
         rule = FORMULAS.get(term.op.name)
         if rule is None:
             raise self.refuse(term)
@@ -205,9 +203,8 @@ class TermCompiler:
             return lets.let(self, term, here, self.raw)
         if not isinstance(term, Apply):
             raise self.refuse(term)
-        name = self.facts.standard_name(term)
-        if (in_tlc := self._as_in_tlc(term, here)) is not None:
-            return in_tlc
+        if (row := self.facts.override(term)) is not None:
+            return call_override(self, row, term, here)
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.raw)
         if term.op.kind is Kind.BOUND:
@@ -219,18 +216,7 @@ class TermCompiler:
             return f"{found}({', '.join(self.value(a, here) for a in term.args)})" if term.args else found
         if term.op.kind is Kind.BUILTIN:
             return value_of(self, term, here)
-        if name not in NATIVE:
-            raise self.refuse(term)
-        return NATIVE[name](self, term.args, here)
-
-    def _as_in_tlc(self, term: Apply, here: CodeScope) -> str | None:
-        """The source of a call that TLC evaluates in its own way; None for other terms."""
-        name = self.facts.standard_name(term)
-        if not self.facts.in_order or name not in AS_IN_TLC:
-            return None
-        rule, condition = AS_IN_TLC[name]
-        self.facts.relied[condition] = None
-        return rule(self, term.args, here)
+        raise self.refuse(term)
 
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
@@ -240,7 +226,7 @@ class TermCompiler:
         if isinstance(term, Apply):
             if term.op.kind is Kind.BOUND:
                 return here.bound[term.op].raw
-            if self.facts.standard_name(term) in NATIVE:
+            if self.facts.override(term) is not None:
                 return False
         return self.facts.lazy(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
 
@@ -287,7 +273,17 @@ class TermCompiler:
     def constant(self, term: Term) -> Any:
         """The value of a term that reads no variable; None where it cannot be computed."""
         text = self._constant(term, written=False)
+        # Whoever asks for the value uses it without the source that would note its departures.
         return None if text is None else eval(text, self.names)
+
+    def _compute_once(self, text: str) -> str:
+        """Evaluate a constant.  Returns source for its value, which notes its departures when it is used."""
+        earlier = set(self.departures)
+        found = self.keep(self.define("once", f"once = {text}\n"))
+        if UNBOUNDED in self.departures.keys() - earlier:
+            del self.departures[UNBOUNDED]
+            return f"(depart({UNBOUNDED!r}) or {found})"
+        return found
 
     def _constant(self, term: Term, written: bool) -> str | None:
         key = (term, written)
@@ -298,7 +294,7 @@ class TermCompiler:
                 text = self.value(term, here) if self.facts.formula(term) else self._raw(term, here)
                 if written and self.may_be_raw(term, here):
                     text = f"whole({text})"
-                self._once[key] = self.keep(self.define("once", f"once = {text}\n"))
+                self._once[key] = self._compute_once(text)
             except Exception:
                 return None
         return self._once[key]
@@ -352,8 +348,6 @@ class TermCompiler:
         """An application of a defined operator."""
         definition = self.facts.definition(term)
         assert definition is not None
-        if (standard := self.facts.standard_name(term)) in NATIVE:
-            return NATIVE[standard](self, term.args, here)
         if definition.recursive and any(isinstance(a, Lambda) for a in term.args):
             found = for_given_operators(definition, term.args)
             if found is None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import cache
 from itertools import compress
 from typing import Final, TypeGuard
 
@@ -17,6 +18,7 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Kind,
+    Lambda,
     Let,
     LetDef,
     Num,
@@ -26,19 +28,16 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
-from tlaverify.language.semantics.readings import name_in_tlc
+from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
 from tlaverify.models.states.compile.lets import inline, must_inline
+from tlaverify.models.states.overrides.run import FIXED_KEYS
+from tlaverify.models.states.overrides.table import OVERRIDES, Effect, Override, override_of
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
 _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
 _TOTAL: Final = ("TRUE", "FALSE", "<<>>", "REC", "{}", "'")
 """Operators that accept values of every kind.  Even ``=`` and ``\\cup`` do not."""
-RANDOM: Final = frozenset(
-    {("TLC", "RandomElement"), ("Randomization", "RandomSubset"), ("Randomization", "RandomSetOfSubsets")}
-)
-"""The operators to which TLC gives a new value at each call."""
-_BUILT_INTO_TLC: Final = ("TLC", "FiniteSets", "Randomization")
 _LAZY: Final = frozenset({"Nat", "Int", "STRING", "SUBSET", "[->]", "RECSET", "\\X", "Seq"})
 _INFINITE: Final = frozenset({"Nat", "Int", "STRING", "Seq"})
 _SETS: Final = frozenset(
@@ -86,16 +85,20 @@ class TermProperties:
     ) -> None:
         self.replaced = replaced
         self.like_tlc = like_tlc
-        self.definitions = definitions
         self.in_order = in_order
+        self.override_of: Final = cache(self._find_override)
+        self.definitions = {s: d for s, d in definitions.items() if self.override_of(s) is None}
+        """The definitions that may be unfolded.  Those of overrides are missing, so nothing bypasses one."""
         self.relied: dict[str, None] = {}
         self._reads: dict[Term, Reads] = {}
         self._bodies: dict[Symbol, Reads] = {}
         self._total: dict[Term, bool] = {}
-        self._by_level: dict[Term, bool] = {}
+        self._reads_run: dict[Term, bool] = {}
+        self._does_io: dict[Term, bool] = {}
         self._random: dict[Term, bool] = {}
         self._endless: dict[Term, bool] = {}
         self._strict: dict[Symbol, tuple[bool, ...]] = {}
+        self._open_recursions: set[Symbol] = set()
         self._depths: dict[Term, int] = {}
 
     def definition(self, term: Term) -> Definition | None:
@@ -105,15 +108,26 @@ class TermProperties:
         """
         return self.definitions.get(term.op) if isinstance(term, Apply) else None
 
-    def standard_name(self, term: Term) -> tuple[str, str] | None:
-        """The module and name under which the outermost operator may have a native implementation.
-
-        None if the configuration replaces the operator.
-        """
-        if not isinstance(term, Apply) or term.op in self.replaced:
+    def _find_override(self, symbol: Symbol) -> Override | None:
+        row = override_of(symbol)
+        if row is None or symbol in self.replaced:
             return None
-        module, name = name_in_tlc(term.op)
-        return (module if self.like_tlc and module in _BUILT_INTO_TLC else term.op.scope), name
+        if not self.like_tlc and is_project_copy(symbol):
+            return None
+        return None if row.differs and not self.in_order else row
+
+    def override(self, term: Term) -> Override | None:
+        """The implementation of the term's outermost operator; None if its definition applies."""
+        if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            return self.override_of(term.op)
+        return None
+
+    def calls(self, term: Term, module: str, name: str) -> TypeGuard[Apply]:
+        """Whether the term calls this override, without the further arguments of an INSTANCE."""
+        row = OVERRIDES[module][name]
+        return (
+            isinstance(term, Apply) and self.override(term) is row and len(term.args) == len(row.parameters)
+        )
 
     def by_value(self, definition: Definition) -> bool:
         """Whether the result depends only on the arguments' values, and no parameter is an operator."""
@@ -142,7 +156,7 @@ class TermProperties:
                 return self.reads(expand_call(definition, term.args))
         if isinstance(term, Let):
             first, rest = open_first(term)
-            if not first.recursive and must_inline(first, rest, self.definitions):
+            if must_inline(first, rest, self.definitions):
                 return self.reads(inline(first, rest))
             return self.reads(first.body) | self.reads(rest)
         out = NOTHING
@@ -188,34 +202,39 @@ class TermProperties:
 
     def constant(self, term: Term) -> bool:
         """Whether the term has the same value in all states."""
-        return (
-            not term.free and self.reads(term) == NOTHING and not (self.random(term) or self.by_level(term))
-        )
+        if term.free or self.reads(term) != NOTHING:
+            return False
+        # A constant is computed in advance, so it would print even in a branch that is never taken.
+        does_io = self._has_effect(term, (Effect.INPUT, Effect.OUTPUT), self._does_io)
+        return not (does_io or self.random(term) or self.reads_run(term))
 
-    def by_level(self, term: Term) -> bool:
-        """Whether the term may read ``TLCGet("level")``, the length of a path to the current state."""
+    def reads_run(self, term: Term) -> bool:
+        """Whether the term may use the level, a register or a statistic, which are not in the state."""
 
         def asks(part: Term) -> bool:
-            if not isinstance(part, Apply) or self.standard_name(part) != ("TLC", "TLCGet"):
+            row = self.override(part)
+            if row is None or row.effect is not Effect.RUN:
                 return False
-            # If TLCGet or its key is passed as an argument, the key is known only after calls are expanded.
-            return part.args in ((), (Str("level"),)) or bool(part.args[0].free)
+            key = next(iter(children(part)), None)
+            has_key = self.calls(part, "TLC", "TLCGet") or self.calls(part, "TLC", "TLCSet")
+            return not (has_key and isinstance(key, Str) and key.value in FIXED_KEYS)
 
-        return self._reaches(term, asks, lambda _: True, self._by_level)
+        return self._reaches(term, asks, lambda _: True, self._reads_run)
 
     def random(self, term: Term) -> bool:
-        """Whether TLC draws a random value each time that it evaluates the term.
+        """Whether TLC draws a random value each time that it evaluates the term."""
+        return self._has_effect(term, (Effect.RANDOM,), self._random)
 
-        It evaluates a constant definition without parameters only once.
-        """
-
+    def _has_effect(self, term: Term, effects: Collection[Effect], known: dict[Term, bool]) -> bool:
         def is_evaluated_again(definition: Definition) -> bool:
+            """TLC evaluates a constant definition without parameters only once."""
             return bool(definition.params) or self.body_reads(definition) != NOTHING
 
-        def draws(part: Term) -> bool:
-            return self.standard_name(part) in RANDOM
+        def has_effect(part: Term) -> bool:
+            row = self.override(part)
+            return row is not None and row.effect in effects
 
-        return self.in_order and self._reaches(term, draws, is_evaluated_again, self._random)
+        return self._reaches(term, has_effect, is_evaluated_again, known)
 
     def _reaches(
         self,
@@ -251,8 +270,8 @@ class TermProperties:
             return self.formula(term.body)
         if not isinstance(term, Apply):
             return False
-        if self.standard_name(term) == ("FiniteSets", "IsFiniteSet"):
-            return True  # a proof may assume it, although the model's module lacks its definition
+        if (row := self.override(term)) is not None:
+            return row.is_predicate
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and self.formula(definition.body)
@@ -289,7 +308,7 @@ class TermProperties:
 
     def lazy(self, term: Term) -> bool:
         """Whether the value can be a set or function that is infinite or too large to list."""
-        if isinstance(term, Let):
+        if isinstance(term, Let | Lambda):
             return any(map(self.lazy, children(term)))
         if isinstance(term, Bind):
             if term.binder is Binder.CHOOSE:
@@ -304,9 +323,11 @@ class TermProperties:
         definition = self.definition(term)
         if definition is not None:
             # the value can be that of an argument
-            return not definition.recursive and any(map(self.lazy, (definition.body, *term.args)))
+            return self._is_body_lazy(definition) or any(map(self.lazy, term.args))
+        if term.op.kind is Kind.BOUND:  # an operator of a LET may be inlined
+            return any(map(self.lazy, term.args))
         if term.op.kind is Kind.BUILTIN:
-            if term.op.name in ("\\cup", "\\cap", "\\", "'"):
+            if term.op.name in ("\\cup", "\\cap", "\\", "'", "CASE"):
                 return any(map(self.lazy, term.args))
             if term.op.name == "IF":
                 return any(map(self.lazy, term.args[1:]))
@@ -317,6 +338,17 @@ class TermProperties:
                 return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
             return term.op.name in _LAZY
         return False
+
+    def _is_body_lazy(self, definition: Definition) -> bool:
+        if not definition.recursive:
+            return self.lazy(definition.body)
+        if definition.symbol in self._open_recursions:
+            return False  # another case of the definition decides
+        self._open_recursions.add(definition.symbol)
+        try:
+            return self.lazy(definition.body)
+        finally:
+            self._open_recursions.remove(definition.symbol)
 
     def lists_infinite_type(self, term: Term) -> bool:
         """Whether the term is a list such as ``{[S -> Nat]}``.  Its UNION serves only to test membership."""
@@ -442,6 +474,9 @@ class TermProperties:
             return any(map(strict, compress(term.args, assumed[term.op])))
         if (definition := self.definition(term)) is not None:
             return any(map(strict, compress(term.args, self.needed(definition))))
+        if (row := self.override(term)) is not None:
+            needed = [kind != "delayed" for kind in row.parameters]
+            return any(map(strict, compress(row.own_arguments(term.args), needed)))
         if term.op.kind is Kind.BOUND or is_builtin(term, "ENABLED"):
             return False
         if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE", "[]_", "<<>>_")):

@@ -6,10 +6,11 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.binders import lambda_, open_first
+from tlaverify.kernel.binders import fresh_like, lambda_, open_first
+from tlaverify.kernel.binders import let as let_term
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of
+from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of, ref
 from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
 
@@ -40,10 +41,10 @@ def must_inline(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition])
 
     This is the case if a parameter is an operator or is primed, or if the defined symbol is primed.
     """
+    if d.recursive:  # SANY allows it neither operators nor primes as parameters
+        return d.symbol in _primed(rest, definitions)
     if any(p.arity for p in d.params):
         return True
-    if d.recursive:
-        return False
     return d.symbol in _primed(rest, definitions) or not _primed(d.body, definitions).isdisjoint(d.params)
 
 
@@ -76,7 +77,10 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
 
 
 def inline(d: LetDef, rest: Term) -> Term:
-    """Inline the definition in ``rest``."""
+    """Inline the definition in ``rest``.  A recursive one moves into a LET around each call."""
+    if d.recursive:
+        params = tuple(map(fresh_like, d.params))
+        d = LetDef(d.symbol, params, let_term((d,), Apply(d.symbol, tuple(map(ref, params)))), False)
     return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
 
 
@@ -105,6 +109,8 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
 
 
 def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: _Write) -> tuple[str, Var]:
+    if d.recursive and d.symbol in _primed(d.body, w.facts.definitions):
+        raise w.refuse(d.body, f"{d.symbol.name} primes its own recursive call")
     truth = w.facts.formula(d.body)
     delayed = tuple(not needed for needed in w.facts.needed(d))
     itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))

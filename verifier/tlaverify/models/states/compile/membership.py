@@ -32,8 +32,8 @@ from tlaverify.models.evaluate.lazy import (
     Sequences,
 )
 from tlaverify.models.evaluate.values import Function, LazySet, Value
-from tlaverify.models.states.compile.equality import member
 from tlaverify.models.states.compile.views import CodeScope, Var, kind_name
+from tlaverify.models.states.equality import member
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler

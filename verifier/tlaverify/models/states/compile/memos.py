@@ -25,7 +25,7 @@ def remembering(
     Such are an operator like ``Quorums(S)``, and a state function like those of a refinement mapping.
     """
     facts, reads = w.facts, w.facts.reads(body)
-    if reads.after or facts.by_level(body) or any(v.delayed or v.raw for v in params):
+    if reads.after or facts.reads_run(body) or any(v.delayed or v.raw for v in params):
         return plain
     if not reads.now:
         return lru_cache(_MEMO_SIZE)(plain) if _lists_subsets(body) else plain

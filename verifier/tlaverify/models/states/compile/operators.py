@@ -2,10 +2,22 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final, TypeAlias
 
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Num,
+    Str,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+)
 from tlaverify.models.evaluate.rules import STRICT
 from tlaverify.models.evaluate.values import LazySet
 from tlaverify.models.states.compile import tracked
@@ -23,8 +35,16 @@ if TYPE_CHECKING:
 _MAX_DUPLICATED_CHARS: Final = 40
 """Maximum length of source text that may be duplicated in an expression."""
 
+_CALL: Final = re.compile(r"\b[dkv]\d+\([^)]")
+"""A call of a definition or an override."""
+
 Args: TypeAlias = tuple[Term, ...]
 Rule: TypeAlias = "Callable[[TermCompiler, Args, CodeScope], str]"
+
+
+def _may_repeat(text: str) -> bool:
+    """Whether code may be evaluated twice.  A call may be recursive, which doubles the work at each level."""
+    return len(text) <= _MAX_DUPLICATED_CHARS and not _CALL.search(text)
 
 
 def _values(template: str) -> Rule:
@@ -91,7 +111,7 @@ def _equal(w: TermCompiler, args: Args, here: CodeScope) -> str:
     for kind, text, other in zip(kinds, reversed(texts), texts, strict=True):
         if kind == "int":
             return f"(not {text} - {other})"
-        if kind in SIMPLE and len(text) <= _MAX_DUPLICATED_CHARS:
+        if kind in SIMPLE and _may_repeat(text) and _may_repeat(other):
             return f"({text} == {other} or type({text}) is not {kind} and same({text}, {other}))"
     return f"same({texts[0]}, {texts[1]})"
 
@@ -103,7 +123,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         x = w.value(item, here)
         if w.kind(item, here) == "int":
             return f"({x} in range({low}, {high} + 1))"
-        if len(x) <= _MAX_DUPLICATED_CHARS:
+        if _may_repeat(x):
             whole = f"interval({low}, {high})"
             return f"({x} in range({low}, {high} + 1) or type({x}) is not int and member({x}, {whole}))"
     elif w.facts.constant(s):
@@ -115,7 +135,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         only = next(iter(types)).__name__ if len(types) == 1 else ""
         if only == "Model" or (only in SIMPLE and w.kind(item, here) == only):
             return f"({x} in {w.keep(known)})"
-        if only in ("int", "str") and len(x) <= _MAX_DUPLICATED_CHARS:
+        if only in ("int", "str") and _may_repeat(x):
             found = w.keep(known)
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
     code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
@@ -139,6 +159,8 @@ def _of_sets(name: str, operator: str) -> Rule:
         kinds = [w.elements_kind(x, here) for x in args]
         plain = "Model" in kinds or (kinds[0] == kinds[1] and kinds[0] in SIMPLE)
         plain = plain and not any(w.may_be_raw(x, here) for x in args)
+        if plain and operator == "-" and not kinds[0]:  # Python's minus also accepts a model value
+            return f"difference({a}, {b})"
         return f"({a} {operator} {b})" if plain else f"{name}({a}, {b})"
 
     return rule
@@ -216,8 +238,8 @@ def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
         var = here.bound[f.op]
         if 0 < x.value <= var.length:
             return f"{var.code}[{x.value - 1}]"
-    if isinstance(f, Apply) and w.facts.standard_name(f) == ("TLC", "TLCGet"):
-        return f"register({w.value(f.args[0], here)}, {w.value(x, here)})"
+    if w.facts.calls(f, "TLC", "TLCGet") and f.args[0] in (Str("config"), Str("stats"), Str("all:named")):
+        return f"run.get_field({w.value(f.args[0], here)}, {w.value(x, here)})"
     if is_applied_lazily(w, f, here):
         return f"whole(apply({w.lazily(f, here)}, {w.value(x, here)}))"
     function, argument = w.raw(f, here), w.value(x, here)
@@ -238,7 +260,11 @@ def _records(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 def _cup(w: TermCompiler, args: Args, here: CodeScope) -> str:
     a, b = (w.raw(x, here) for x in args)
-    return f"ask('\\\\cup', {a}, {b})" if any(w.may_be_raw(x, here) for x in args) else f"({a} | {b})"
+    if any(w.may_be_raw(x, here) for x in args):
+        return f"ask('\\\\cup', {a}, {b})"
+    # Python joins a set only with a set, but also two numbers or two records.
+    has_set = any(is_builtin_of(x, ("{}", "\\cup")) or w.elements_kind(x, here) for x in args)
+    return f"({a} | {b})" if has_set else f"cup({a}, {b})"
 
 
 def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
@@ -260,9 +286,9 @@ def _prime(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if here.after is None:
         raise w.refuse(builtin("'", args[0]), "there is no next state here")
     primed = CodeScope(here.after, None, here.bound)
-    if not w.facts.by_level(args[0]):
+    if not w.facts.reads_run(args[0]):
         return w.raw(args[0], primed)
-    return f"at_next_level(lambda: {w.value(args[0], primed)})"
+    return f"run.at_next_level(lambda: {w.value(args[0], primed)})"
 
 
 VALUES: Final[dict[str, Rule]] = {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -46,10 +47,22 @@ class GeneratedCode:
         return f" #{len(self._marks) - 1}\n"
 
     def compiled(self, text: str) -> CodeType:
-        """Compile the text, so that ``place_of`` recognises its failures."""
+        """Compile the text, so that ``place_of`` recognises its failures.
+
+        Python's parser allows only 100 levels of indentation.  So a text may have ``def h(): ...`` in a
+        function, and the body of h afterwards, at the top level.
+        """
         name = f"<states {len(self._texts)}>"
         self._texts[name] = (text.split("\n"), self._owner)
-        return compile(text, name, "exec")
+        if "(): ...\n" not in text:
+            return compile(text, name, "exec")
+        module = ast.parse(text, name)
+        bodies = {part.name: part.body for part in module.body[1:] if isinstance(part, ast.FunctionDef)}
+        for node in list(ast.walk(module)):
+            if isinstance(node, ast.FunctionDef):
+                node.body = bodies.get(node.name, node.body)
+        del module.body[1:]
+        return compile(module, name, "exec")
 
     def place(self, term: Term) -> Place | None:
         """The place of a term in the current definition."""

@@ -65,7 +65,7 @@ def write_generator(
     writer.emit((_Item(formula, given, w.source.owner),), state, 1)
     writer.line(1, "return")
     writer.line(1, "yield")
-    w.define(name, "".join(writer.lines))
+    w.define(name, "".join([*writer.lines, *writer.outlined]))
     return name
 
 
@@ -106,8 +106,8 @@ class _Writer:
         self._names = {v: f"t{i}" for i, v in enumerate(w.variables)}
         self._shared: list[_Shared] = []
         self._place = place
-        self._outlined = 0
-        """The depth at which the innermost generator begins."""
+        self.outlined: list[str] = []
+        """The generators that ``GeneratedCode.compiled`` nests into ``lines``."""
         self._then: Callable[[StateView, int], None] = self._end
         """Writes what follows the last conjunct: the end of the step, or the next round of a loop."""
 
@@ -131,7 +131,7 @@ class _Writer:
 
     def emit(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Write code for the states that satisfy ``todo``. ``state`` holds the variables assigned so far."""
-        if depth - self._outlined >= _MAX_NESTING:
+        if depth >= _MAX_NESTING:
             self._outline(todo, state, depth)
             return
         if not todo:
@@ -187,10 +187,12 @@ class _Writer:
     def _outline(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Move the rest to a generator of its own."""
         name = self.w.fresh("h")
-        self.line(depth, f"def {name}():")
-        before, self._outlined = self._outlined, depth
-        self.emit(todo, state, depth + 1)
-        self._outlined = before
+        outer, self.lines = self.lines, []
+        self.line(0, f"def {name}():")
+        self.emit(todo, state, 1)
+        self.outlined += self.lines
+        self.lines = outer
+        self.line(depth, f"def {name}(): ...")
         self.line(depth, f"yield from {name}()")
 
     def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: StateView, depth: int) -> None:
@@ -374,7 +376,7 @@ class _Writer:
         if term.binder is Binder.EXISTS:
             for domain in (bound.domain for bound in term.bounds if bound.domain is not None):
                 facts = self.w.facts
-                reads_level = facts.by_level(domain) and Str("level") in facts.all_of(domain)
+                reads_level = facts.reads_run(domain) and Str("level") in facts.all_of(domain)
                 if reads_level and not facts.reads(domain).now:
                     self.w.departures[LEVEL_DOMAIN] = None
             through, here, body = binders.loops(self.w, term, self._here(item, state), True)
@@ -463,12 +465,14 @@ class _Writer:
         assert isinstance(term, Let)
         first, rest = open_first(term)
         changes = self.w.facts.reads(first.body)
-        if not first.recursive and (
-            lets.must_inline(first, rest, self.w.facts.definitions)
-            or (self.w.like_tlc and has_branches(self.w, first.body))
+        is_better_inlined = (
+            (self.w.like_tlc and has_branches(self.w, first.body))
             or tracked.is_alias(self.w, first.body)
             or changes.after
             or (self.initial and changes.now)
+        )
+        if lets.must_inline(first, rest, self.w.facts.definitions) or (
+            is_better_inlined and not first.recursive
         ):
             self.emit((*before, item.part(lets.inline(first, rest)), *after), state, depth)
             return True

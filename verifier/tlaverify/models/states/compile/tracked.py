@@ -70,7 +70,7 @@ def next_value(w: TermCompiler, variable: Symbol, term: Term, here: CodeScope) -
             return None
         yes, no = (text or w.value(case, here) for text, case in zip(texts, cases, strict=True))
         return f"({yes} if {w.truth(test, here)} else {no})"
-    if isinstance(term, Apply) and w.facts.standard_name(term) == ("TLC", "@@"):
+    if w.facts.calls(term, "TLC", "@@"):
         if term.args[1] != ref(variable):
             return None
         return f"S.override({w.variables.index(variable)}, {w.value(term.args[0], here)}, merged)"

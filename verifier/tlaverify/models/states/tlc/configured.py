@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from dataclasses import replace
+from pathlib import Path
 
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.dataclass import dataclass
@@ -21,6 +23,7 @@ from tlaverify.models.evaluate.values import Model, Value, boolean
 from tlaverify.models.states.constants.assumed import AssumedConstraints
 from tlaverify.models.states.constants.modelled import SystemWithExamples, operator_by_cases, with_examples
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.systems.read import read_system, system_of
 from tlaverify.models.systems.system import TransitionSystem
@@ -92,8 +95,10 @@ def instance_of(
     if missing:
         raise reader.refuse(f"the constant {missing[0]} has no value")
     instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
-    instance.registers["config", "mode"] = "bfs"
-    instance.registers["config", "deadlock"] = boolean(configuration.named("check_deadlock") != ("FALSE",))
+    deadlock = boolean(configuration.named("check_deadlock") != ("FALSE",))
+    instance.run.config = {"mode": "bfs", "deadlock": deadlock, "worker": 1}
+    folders = [Path(module.path).parent, Path(place.path).parent]
+    instance.run.files = DataFiles(folders, folders, dict(os.environ))
     return instance
 
 

@@ -8,11 +8,14 @@ from __future__ import annotations
 from typing import Any
 
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.equality import member
+from tlaverify.models.states.overrides.functions import as_set
 
 
 def _neighbours(graph: Any) -> dict[Value, list[Value]]:
-    nodes, edges = graph["node"], graph["edge"]
-    return {m: [n for n in nodes if (m, n) in edges or frozenset((m, n)) in edges] for m in nodes}
+    nodes, edges = as_set(graph["node"]), as_set(graph["edge"])
+    edge: Any = frozenset if any(type(e) is frozenset for e in edges) else tuple
+    return {m: [n for n in nodes if member(edge((m, n)), edges)] for m in nodes}
 
 
 def _reachable(start: Value, neighbours: dict[Value, list[Value]]) -> frozenset[Value]:
@@ -26,7 +29,7 @@ def _reachable(start: Value, neighbours: dict[Value, list[Value]]) -> frozenset[
 
 def connected(m: Value, n: Value, graph: Any) -> bool:
     """``AreConnectedIn(m, n, graph)``."""
-    return m in graph["node"] and n in _reachable(m, _neighbours(graph))
+    return member(m, graph["node"]) and member(n, _reachable(m, _neighbours(graph)))
 
 
 def components(graph: Any) -> frozenset[Value]:

@@ -121,6 +121,8 @@ def _with_fast_path(
     operator: Callable[[Any, Any], Any], other_kinds: Callable[..., Any]
 ) -> Callable[..., Any]:
     def rule(a: Value, b: Value) -> Any:
+        if type(a) is not frozenset or type(b) is not frozenset:
+            return other_kinds(a, b)
         kind, other = kind_of(a), kind_of(b)
         alike = kind is not None and (kind is other or common(kind, other) is not None)
         return operator(a, b) if alike else other_kinds(a, b)
@@ -139,7 +141,7 @@ def indexed(s: Value) -> Value:
 
 
 def subseq(s: Any, low: int, high: int) -> Any:
-    if type(s) is str and (low > high or 0 < low <= high <= len(s)):
+    if type(s) is str and (+low > +high or 0 < low <= high <= len(s)):
         return s[low - 1 : high] if low <= high else ""
     inside = type(s) is tuple and 0 < low <= high <= len(s)
     return s[low - 1 : high] if inside else ask("SubSeq", s, low, high)
@@ -170,7 +172,8 @@ rules: Final[dict[str, Any]] = {
     "subset": _with_fast_path(le, included),
     "meet": _with_fast_path(and_, partial(ask, "\\cap")),
     "without": _with_fast_path(sub, partial(ask, "\\")),
-    "size": size,
+    "cup": lambda a, b: a | b if type(a) is type(b) is frozenset else ask("\\cup", a, b),
+    "difference": frozenset.difference,
     "ask": ask,
     "contains": frozenset.__contains__,
     "sequence": sequence,

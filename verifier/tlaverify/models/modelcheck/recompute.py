@@ -1,0 +1,129 @@
+"""Recompute a sample of an exploration with the evaluator, before the model passes.
+
+A violation comes with a trace that people can check, but a pass rests on generated code and its caches.  The
+evaluator shares neither.  Where it finds no value, it says nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from itertools import islice
+from random import Random
+from typing import Final
+
+from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.evaluate.work import OutOfFuel, Work
+from tlaverify.models.modelcheck.checks import Checks
+from tlaverify.models.modelcheck.evaluator import ModelEvaluator
+from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.step_tests import StepTest
+from tlaverify.models.modelcheck.temporal import StepAtom
+from tlaverify.models.states.explore import State
+
+_STATES: Final = 32
+_STEPS_PER_STATE: Final = 4
+_MAX_INITIAL: Final = 200
+"""A model with more initial states is not searched for missing ones."""
+_BASE_BUDGET: Final = 12_000
+"""Steps of the evaluator: a few hundredths of a second, which is less than a tenth of the program's start."""
+_NODES_PER_STEP: Final = 300
+"""The budget grows by a step for so much work of generated code.  That keeps its share at a few per cent."""
+_SHARES: Final = 3
+"""One comparison gets this fraction of the budget, so that a costly formula leaves some for others."""
+
+
+class Disagreement(Exception):
+    """The evaluator contradicts the exploration.  This is an internal error."""
+
+
+def recompute_sample(model: FiniteModel, space: StateSpace, graph: ExploredGraph, checks: Checks) -> None:
+    """Compare initial states, steps, constraints and checks.  Raises Disagreement and NotExplored."""
+    comparison, chance = _Comparison(model, space), Random(0)
+    limits = [
+        StepAtom(term, ()) for term in (*model.constraints.values(), *model.action_constraints.values())
+    ]
+    predicates = [atom for check in checks.liveness for atom in checks.predicates[check]]
+    tests = {atom: checks.tests(atom) for atom in (*limits, *predicates)}
+    tests |= {test.atom: test.holds for test in (*checks.state_tests, *checks.step_tests)}
+    keys = graph.sample(_STATES)
+    chance.shuffle(keys)  # the budget may end early, and the first states are the least typical
+    if graph.is_started and len(graph.roots) <= _MAX_INITIAL:
+        comparison.attempt("Init", comparison.compare_initial)
+    for key in keys:
+        if comparison.budget <= 0:
+            return
+        steps = space.transitions.steps(key)
+        chosen = chance.sample(steps, min(len(steps), _STEPS_PER_STATE))
+        for atom, holds in tests.items():
+            following = [key ^ change for _, change in chosen] if checks.tests.is_action(atom) else [key]
+            for after in following:
+                comparison.attempt(atom, partial(comparison.compare_truth, atom, holds, key, after))
+        for number, _ in enumerate(model.instance.system.actions):
+            following = [key ^ change for action, change in steps if action == number]
+            comparison.attempt(number, partial(comparison.compare_steps, number, key, following))
+
+
+class _Comparison:
+    def __init__(self, model: FiniteModel, space: StateSpace) -> None:
+        self._name, self._space, self._instance = model.name, space, model.instance
+        self._evaluator = ModelEvaluator(model.instance)
+        self.budget = _BASE_BUDGET + model.instance.work_done // _NODES_PER_STEP
+        self._share = self.budget // _SHARES
+        self._too_costly: set[object] = set()
+
+    def attempt(self, subject: object, compare: Callable[[Work], None]) -> None:
+        if self.budget <= 0 or subject in self._too_costly:
+            return
+        work = Work(steps=self._share, size=self._share, order=self._instance.order)
+        try:
+            compare(work)
+        except (OutOfFuel, RecursionError):
+            self._too_costly.add(subject)
+        self.budget -= self._share - work.steps
+
+    def compare_truth(self, atom: StepAtom, holds: StepTest, key: int, after: int, work: Work) -> None:
+        if not self._instance.is_trackable(atom.term):
+            return
+        states = self._space.state(key), self._space.state(after)
+        value = self._evaluator.truth_within(work, atom.term, atom.bindings, *states)
+        if isinstance(value, bool) and (value == atom.positive) != holds(key, after):
+            raise self._disagree(f"the value of {show(atom.term)}", *dict.fromkeys(states))
+
+    def compare_initial(self, work: Work) -> None:
+        init = self._instance.system.init
+        if not self._instance.is_trackable(init):
+            return
+        explored = [*islice(self._instance.initial(), _MAX_INITIAL + 1)]
+        if len(explored) <= _MAX_INITIAL:
+            self._compare_states(work, "Init", init, None, explored)
+
+    def compare_steps(self, number: int, key: int, following: list[int], work: Work) -> None:
+        action, state = self._instance.system.actions[number], self._space.state
+        if self._instance.is_trackable(action.closed):
+            work.spend(len(following))
+            self._compare_states(work, action.name, action.closed, state(key), [*map(state, following)])
+
+    def _compare_states(
+        self, work: Work, name: str, formula: Term, before: State | None, explored: list[State]
+    ) -> None:
+        start = () if before is None else (before,)
+        known, unconfirmed = set(explored), dict.fromkeys(explored)
+        for state in self._evaluator.states(work, formula, before):
+            if state not in known and not self._instance.reach.cut:
+                raise self._disagree(f"a state that {name} allows", *start, state)
+            unconfirmed.pop(state, None)
+        for state in unconfirmed:
+            if self._evaluator.truth_within(work, formula, (), before or state, state) is False:
+                raise self._disagree(f"a state that {name} forbids", *start, state)
+
+    def _disagree(self, subject: str, *states: State) -> Disagreement:
+        lines = [f"the evaluator and the exploration of {self._name} disagree about {subject}"]
+        for state in states:
+            values = zip(self._instance.system.variables, state, strict=True)
+            lines.append(", ".join(f"{variable.name} = {to_text(value)}" for variable, value in values))
+        return Disagreement("\n".join(lines))

@@ -1,0 +1,127 @@
+"""The files and environment variables that a specification reads and writes."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.sequent import Place
+from tlaverify.models.evaluate.values import Unlisted, Value, function
+
+_DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
+"""A specification may write only such files, so that it cannot replace a module or a script."""
+
+
+class DataError(Unlisted):
+    """A file cannot be used.  ``place`` is in that file, if its content is at fault."""
+
+    def __init__(self, reason: str, hint: str, place: Place | None = None) -> None:
+        super().__init__(reason)
+        self.hint, self.place = hint, place
+
+
+@dataclass(slots=True)
+class DataFiles:
+    """What a specification may see of the machine, and what it has seen.  The methods raise DataError.
+
+    bases        the folders in which a relative name is looked up.  A new file goes into the first.
+    allowed      the folders whose files may be used.
+    environment  the variables of ``IOEnv``; None if it has no value.
+    digests      the SHA-256 of each file that was looked for; empty for one that does not exist.
+    written      the parts of the new text of each file.  Only ``save`` writes them.
+    parsed       for each file, the values that were read from it, by format.
+    lines        for the ``id`` of each entry of a log, the entry and its place.
+    """
+
+    bases: Sequence[Path] = ()
+    allowed: Sequence[Path] = ()
+    environment: Mapping[str, str] | None = None
+    reads_environment: bool = False
+    digests: dict[Path, str] = field(default_factory=dict)
+    written: dict[Path, list[str]] = field(default_factory=dict)
+    parsed: dict[Path, dict[object, Value]] = field(default_factory=dict)
+    lines: dict[int, tuple[Value, Place]] = field(default_factory=dict)
+    _located: dict[str, Path] = field(default_factory=dict)
+
+    def variables(self) -> Value:
+        """``IOEnv``."""
+        if self.environment is None:
+            raise Unlisted("IOEnv has a value only in a TLC model")
+        self.reads_environment = True
+        return function(self.environment)
+
+    def locate(self, name: str) -> Path:
+        """The real path of the file with this name.  It may not exist."""
+        if name not in self._located:
+            self._located[name] = self._search(name)
+        return self._located[name]
+
+    def _search(self, name: str) -> Path:
+        if not self.bases:
+            raise Unlisted(f"the file {name} is read only in a TLC model")
+        candidates = [Path(os.path.realpath(base / name)) for base in self.bases]
+        inside = [file for file in candidates if self._inside_allowed(file) is not None]
+        # Another base must not stand in for a file that TLC would have read.
+        if candidates[0] not in inside:
+            raise DataError(f"{name} is outside the project", "name its folder with --data-dir")
+        for file in inside:
+            if os.path.lexists(file):
+                return file
+            self.digests[file] = ""
+        return inside[0]
+
+    def _inside_allowed(self, file: Path) -> Path | None:
+        """The shortest path to the file from an allowed folder."""
+        folders = map(os.path.realpath, self.allowed)
+        paths = [file.relative_to(folder) for folder in folders if file.is_relative_to(folder)]
+        return min(paths, key=lambda path: len(path.parts), default=None)
+
+    def read(self, file: Path) -> str | None:
+        """The text of a located file; None if it does not exist."""
+        if file in self.written:
+            return "".join(self.written[file])
+        if not os.path.lexists(file):
+            return None
+        if not file.is_file():  # reading a pipe would never end
+            raise DataError(f"{file.name} is not a regular file", "check the name")
+        try:
+            content = file.read_bytes()
+            self.digests[file] = hashlib.sha256(content).hexdigest()
+            return content.decode("utf-8-sig")
+        except OSError as error:
+            raise DataError(f"cannot read {file.name}: {error.strerror}", "check its permissions") from None
+        except UnicodeDecodeError as error:
+            line = error.object.count(b"\n", 0, error.start) + 1
+            place = Place(str(file), line, 1, line, 1)
+            raise DataError(f"{file.name} is not UTF-8", "convert the file", place) from None
+
+    def write(self, name: str, text: str, *, append: bool) -> None:
+        """Change a file in memory."""
+        file = self.locate(name)
+        if file in self.parsed:  # the exploration keeps results that rest on the old text
+            raise DataError(f"{name} is written after it was read", "write another file")
+        if not append:
+            self.written[file] = []
+        elif file not in self.written:
+            self.written[file] = [self.read(file) or ""]
+        self.written[file].append(text)
+
+    def save(self, protected: Sequence[Path] = ()) -> dict[Path, str]:
+        """Write the changed files, except below ``protected``.  Returns the problem of each, or ""."""
+        problems = dict.fromkeys(self.written, "")
+        for file, parts in self.written.items():
+            is_hidden = any(part.startswith(".") for part in (self._inside_allowed(file) or file).parts)
+            is_protected = any(file.is_relative_to(os.path.realpath(folder)) for folder in protected)
+            if file.suffix not in _DATA_SUFFIXES or is_hidden or is_protected:
+                problems[file] = f"a model may write only visible data files ({', '.join(_DATA_SUFFIXES)})"
+                continue
+            try:
+                file.parent.mkdir(parents=True, exist_ok=True)
+                file.write_text("".join(parts), encoding="utf-8")
+            except OSError as error:
+                problems[file] = str(error.strerror)
+        return problems

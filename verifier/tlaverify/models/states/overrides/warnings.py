@@ -1,0 +1,97 @@
+"""Warn where a proof, which follows the definitions, and a model, which follows TLC, may disagree."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
+from tlaverify.language.semantics.places import Places
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc
+from tlaverify.models.states.overrides.table import Effect, override_of
+
+_COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
+_NEUTRAL: Final = (("+", Num(0)), ("*", Num(1)))
+_ANY_ORDER: Final = (
+    "may depend on the order of the elements, which TLA+ leaves open; TLC begins with the first",
+    "FoldLeft and FoldRight have a fixed order",
+)
+
+
+def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
+    """Warn where the main module uses an operator that TLC evaluates differently from its definition."""
+    module = program.main
+    definitions = [d for d in module.definitions.values() if d.symbol.scope == module.name]
+    uses = [
+        (term, d, how)
+        for d in definitions
+        if d.place is not None
+        for term in dict.fromkeys(subterms(d.body))
+        if isinstance(term, Apply) and (how := _difference(term))
+    ]
+    places = Places(module.scope) if uses else None
+    return tuple(
+        Diagnostic(
+            "two-readings",
+            f"{term.op.name} {how[0]}",
+            (Annotation(place),),
+            severity="warning",
+            notes=("the states of a TLC model follow TLC; proofs follow the text",),
+            hints=(how[1],),
+        )
+        for term, d, how in uses
+        if places and (place := places.of(term, d.symbol) or d.place)
+    )
+
+
+def first_difference(terms: Iterable[Term]) -> str:
+    """The name of the first operator in the terms that TLC evaluates otherwise; empty if there is none."""
+    calls = (part for term in terms for part in subterms(term) if isinstance(part, Apply))
+    return next((call.op.name for call in calls if _difference(call)), "")
+
+
+def _difference(call: Apply) -> tuple[str, str] | None:
+    """How TLC's value of the call differs from its definition, and a hint; None if it does not."""
+    row, name = override_of(call.op), name_in_tlc(call.op)
+    if name == ("FiniteSetsExt", "ReduceSet") and len(call.args) >= 3:  # it is defined by FoldSet
+        return None if _combines(call.args[-3]) else _ANY_ORDER
+    if row is None:
+        return None
+    args = row.own_arguments(call.args)
+    if row.effect is Effect.RANDOM:
+        return "is one fixed value in TLA+; TLC chooses another one each time", FREE_CHOICE
+    match name:
+        case "TLC", "TLCSet" if args[0] == Str("exit"):
+            return (
+                "is TRUE in TLA+; TLC stops early, and this program does not",
+                "use --max-states to stop early",
+            )
+        case "SequencesExt", "SelectInSubSeq" | "SelectLastInSubSeq" if args[1] != Num(1):
+            return (
+                "counts from the start of the part in its definition; TLC counts in the whole sequence",
+                "apply SelectInSeq to a SubSeq, and add the offset if you need it",
+            )
+        case "BagsExt", "FoldBag" if _combines(args[0]) is None:
+            return (
+                "may depend on the order of the elements; TLC takes them as the bag was built",
+                "use an operator for which the order does not matter",
+            )
+        case "BagsExt", "FoldBag" if (_combines(args[0]), args[1]) not in _NEUTRAL:
+            return (
+                "uses the start value for each distinct element in its definition; TLC uses it once",
+                "start with a neutral value, and combine the result with the other one",
+            )
+    is_fold = row.differs and row.parameters[0] == "operator"
+    return _ANY_ORDER if is_fold and _combines(args[0]) is None else None
+
+
+def _combines(operator: Term) -> str | None:
+    """The operator in ``LAMBDA x, sum : f(x) + sum`` if it is commutative and associative; else None."""
+    if not isinstance(operator, Lambda) or not is_builtin_of(operator.body, _COMMUTATIVE):
+        return None
+    accumulator = operator.params[1]
+    uses = [a for a in operator.body.args if accumulator in a.free]
+    return operator.body.op.name if uses == [ref(accumulator)] else None
