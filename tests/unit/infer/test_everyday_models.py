@@ -139,13 +139,14 @@ def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
     assert [a.status.value == "proved" for a in result.answers.values()] == [False, True]
 
 
-def test_an_order_between_constants_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
+def test_an_order_between_constants_is_not_assumed(capsys: pytest.CaptureFixture[str]) -> None:
     Path("Pool.tla").write_text(
         "---- MODULE Pool ----\nEXTENDS Naturals\nCONSTANTS Soft, Hard\nVARIABLE used\n"
         "Spec == used = 0 /\\ [][used < Soft /\\ used' = used + 1]_used\nFits == used <= Hard\n====\n"
     )
     Path("Pool.cfg").write_text("SPECIFICATION Spec\nCONSTANTS Soft = 2 Hard = 5\nINVARIANT Fits\n")
-    found = infer(capsys, "Pool", "-p", "Fits")
+    assert statuses(infer(capsys, "Pool", "-p", "Fits")) == {"Fits": "violated"}
+    found = infer(capsys, "Pool", "-p", "Fits", "--assume", "Soft <= Hard")
     assert statuses(found) == {"Fits": "proved"}
     assumed = {a["formula"] for a in found["assumptions"]}
     assert "Soft <= Hard" in assumed and not any(re.search(r"\d", formula) for formula in assumed)

@@ -60,7 +60,7 @@ def suggest_retries(answer: CheckAnswer) -> list[Retry]:
         return []
     if attempt.proved_for:
         options = _assume_options(show(formula, ONE_LINE) for formula in attempt.proved_for)
-        return [Retry("if a proof for the model's values is enough, assume them", options)]
+        return [Retry("if a proof for such constants is enough, assume them", options)]
     if attempt.problem is not None and attempt.outcome is not None and _ends_with_invariant(attempt):
         return _retries_of_outcome(attempt.problem, attempt.outcome)
     return _assume_finite_sets(answer.check.name, attempt)

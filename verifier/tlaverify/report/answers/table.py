@@ -166,6 +166,9 @@ def _summarise_violation(answer: CheckAnswer) -> str:
         text += f" {answer.finding.coverage.elsewhere}; true in {answer.finding.coverage.extent} of the model"
     text += f", if {' and '.join(trace.given)}" if trace.given else ""
     text += f"; {answer.finding.hiding}" if answer.finding.hidden_by else ""
+    if answer.attempt is not None and answer.attempt.proved_for:
+        condition = " /\\ ".join(show(formula, ONE_LINE) for formula in answer.attempt.proved_for)
+        text += f"; if those constants are not intended, it is proved with ASSUME {condition}"
     return text + _proved_as_written(answer)
 
 

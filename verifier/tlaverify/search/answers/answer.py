@@ -32,7 +32,7 @@ class ProofAttempt:
     refused      why the search could not begin.
     partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
     temporal     for a temporal property, its reduction. The first two fields are then about its premises.
-    proved_for   without a proof for every size: equations for constants, from which there is a proof.
+    proved_for   without a proof for every size: orders or values of constants, that give a proof.
     """
 
     problem: Problem | None = None

@@ -1,19 +1,37 @@
-"""Prove an open invariant for fewer constants: with the model's switches, their order, or their values."""
+"""Prove a property for fewer constants: with the model's switches, their order, or their values."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
+from itertools import permutations
 from typing import Final
 
 from tlaverify.kernel.term import Term, conjunction
+from tlaverify.models.evaluate.values import Boolean
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check, CheckKind
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.engine.turns import at_most
-from tlaverify.search.infer.premises.model_assumptions import choices, numeric_values, orders
+from tlaverify.search.infer.premises.model_assumptions import (
+    choices,
+    excluding_orders,
+    numeric_values,
+    orders,
+)
+from tlaverify.search.invariance.outcome import Falsified
+from tlaverify.search.properties.outcome import PropertyOutcome
 
 _SECONDS: Final = 5.0
 """The nominal seconds for each step, at budget 1.  If an assumption helps at all, it helps at once."""
+_REFUTING_SECONDS: Final = 1.5
+_STATES: Final = 2_000
+"""A limit of 1 is exceeded within a few steps."""
 
 
 def narrow_attempt(
@@ -29,7 +47,7 @@ def narrow_attempt(
     with_values   whether a proof for the model's numbers would say more than its exploration.
 
     The strongest assumptions are tried first, because most open invariants stay open even with those.
-    A proof for fixed values is only noted in the failed attempt: its ASSUME would weaken all other theorems.
+    A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
     """
     system = search.system()
     goals = conjunction([check.formula for check in search.subject.checks if check.formula is not None])
@@ -43,7 +61,49 @@ def narrow_attempt(
             attempt = attempt_with(assumed)
         used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
         if attempt.proved:
-            best = attempt if set(used).isdisjoint(values) else replace(failed, proved_for=used)
+            best = attempt if set(used).isdisjoint([*values, *chain]) else replace(failed, proved_for=used)
         if attempt.interrupted or not attempt.proved:
             return replace(best, interrupted=attempt.interrupted)
     return best
+
+
+def offer_order(
+    search: InvariantSearch,
+    refuted: ProofAttempt,
+    attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
+    budget: float,
+) -> ProofAttempt:
+    """Add to a violation with other constants the order under which the property is proved, if it is."""
+    system, attempt = search.system(), refuted
+    assumed: tuple[Term, ...] = ()
+    with at_most(budget * _SECONDS):
+        while attempt.violation is not None:
+            more = excluding_orders(system, attempt.violation.trace.instance.constants)
+            if set(more) <= set(assumed):
+                break
+            assumed = tuple(dict.fromkeys((*assumed, *more, *choices(system))))
+            attempt = attempt_with(assumed)
+    used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
+    return replace(refuted, proved_for=used if attempt.proved else (), interrupted=attempt.interrupted)
+
+
+def refute_in_other_order(
+    search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
+) -> ProofAttempt:
+    """Explore a small instance for each way to reverse the order of two of the model's numbers."""
+    system = search.assuming()[0]
+    examples = system.examples if isinstance(system, SystemWithExamples) else {}
+    numbers = {constant: value for constant, value in examples.items() if isinstance(value, int)}
+    switches = {constant: value for constant, value in examples.items() if isinstance(value, Boolean | str)}
+    with at_most(budget * _REFUTING_SECONDS):
+        for lower, upper in permutations(numbers, 2):
+            if numbers[lower] > numbers[upper]:
+                continue
+            with suppress(NotExplored):
+                instances = small_instances(system, 2, switches, sizes={lower: 3, upper: 1})
+                violation = check_small_instances(system, check, _STATES, instances).violation
+                if violation and violation.certain:
+                    if check.kind is CheckKind.PROPERTY:
+                        return ProofAttempt(violation=violation, temporal=PropertyOutcome())
+                    return ProofAttempt(failed.problem, Falsified(violation.trace), violation=violation)
+    return failed

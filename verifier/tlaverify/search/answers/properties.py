@@ -71,10 +71,10 @@ class PropertySearch:
                 pass  # the reduction says what is missing
         return replace(attempt, seconds=time.perf_counter() - started)
 
-    def by_reduction(self) -> ProofAttempt:
-        """Like ``attempt``, but without the strategies of ``verify prove``."""
+    def by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
+        """Like ``attempt``, but without the strategies of ``verify prove``, and with further assumptions."""
         try:
-            return self._explained() if self.finding.status is Status.VIOLATED else self._searched()
+            return self._explained() if self.finding.status is Status.VIOLATED else self._searched(assumed)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             return ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
@@ -138,8 +138,7 @@ class PropertySearch:
         fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
         return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
-    def _searched(self) -> ProofAttempt:
-        assumed: tuple[Term, ...] = ()
+    def _searched(self, assumed: tuple[Term, ...]) -> ProofAttempt:
         reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
         for _ in range(_MAX_ROUNDS):
             self.invariants.status("reducing the property to premises")

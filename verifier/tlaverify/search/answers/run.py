@@ -238,7 +238,7 @@ class _Session:
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
         self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
-        self._narrow([check for check in invariants if self._is_open(check)])
+        self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
@@ -377,26 +377,41 @@ class _Session:
             and not self._is_unconstrained(check)
         )
 
+    def _fails_elsewhere(self, check: Check) -> bool:
+        """Whether the check is true in the model, and false for other constants."""
+        answer = self._answer(check)
+        return (
+            answer.status is Status.VIOLATED and answer.finding.violation is None and check in self._attempts
+        )
+
     def _narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
         budget = self._options.budget
 
         def attempt_with(check: Check, assumed: tuple[Term, ...]) -> ProofAttempt:
+            from tlaverify.search.answers.properties import PropertySearch
+
             assert check.formula is not None
+            if check.kind is CheckKind.PROPERTY:
+                search = PropertySearch(self._search, check, self._finding(check), budget, lambda _: None)
+                return search.by_reduction(assumed)
             return self._search.attempt(
                 check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
             )
 
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import narrow_attempt
+            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order, refute_in_other_order
 
             coverage, failed = self._finding(check).coverage, self._attempts[check]
             with_values = bool(coverage.constraints) or not coverage.complete
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
-                self._record(
-                    check,
-                    narrow_attempt(self._search, failed, partial(attempt_with, check), budget, with_values),
-                )
+                again = partial(attempt_with, check)
+                if failed.violation is None and (failed.problem or failed.temporal):
+                    failed = refute_in_other_order(self._search, check, failed, budget)
+                if failed.violation is not None:
+                    self._record(check, offer_order(self._search, failed, again, budget))
+                elif check.kind is CheckKind.INVARIANT:
+                    self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
         for check in checks:

@@ -4,20 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from itertools import cycle, islice
+from functools import cache
+from itertools import cycle, islice, product
 from random import Random
 from typing import Any, Final
 
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
-from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bind, Symbol, Term
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, is_builtin
+from tlaverify.models.evaluate.evaluate import Interpretation
+from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
+from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import search_instance
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.columns import UNDEFINED
@@ -42,6 +47,10 @@ _SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2,
 """For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn."""
 _LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
+_NUMERALS: Final = range(13, 20_000)
+"""``_LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
+_ROUNDS: Final = 8
+"""A walk takes this many steps for each unit of a numeral, because other actions come in between."""
 
 
 class Walks:
@@ -56,8 +65,11 @@ class Walks:
         self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
         self._chance: Final = Random(seed)
 
-    def walk(self, states: int = _STATES, seconds: float = _SECONDS) -> None:
-        """Add up to ``states`` new states.  Raises one of FAILURES if the initial states cannot be listed."""
+    def walk(self, states: int = _STATES, seconds: float = _SECONDS, depth: int = 0) -> None:
+        """Add up to ``states`` new states.  Raises one of FAILURES if the initial states cannot be listed.
+
+        depth  further steps for each walk.
+        """
         self.instance.allow(_ITERATIONS * _MAX_INITIAL)
         initial = list(islice(self.instance.initial(), _MAX_INITIAL))
         goal, end = len(self.states) + states, METER.spent + seconds * SECOND
@@ -65,7 +77,7 @@ class Walks:
         for _ in range(states // 4 if initial else 0):
             if len(self.states) >= goal or METER.spent >= end:
                 break
-            self._walk_from(self._chance.choice(initial), end)
+            self._walk_from(self._chance.choice(initial), end, depth)
 
     def further(self) -> Walks:
         """Other walks in the same instance, with more states."""
@@ -74,12 +86,12 @@ class Walks:
             walks.walk(4 * _STATES)
         return walks
 
-    def _walk_from(self, state: State, end: float) -> None:
+    def _walk_from(self, state: State, end: float, depth: int) -> None:
         # Each walk has its own favourite actions, so that some get deep into each part of the specification
         # (Groce et al., "Swarm testing", 2012).
         bias = self._chance.choice(_BIASES)
         weights = [self._chance.choice((1, 1, bias, bias * bias)) for _ in self._actions]
-        for _ in range(self._chance.choice(_WALK_STEPS)):
+        for _ in range(self._chance.choice(_WALK_STEPS) + depth):
             if state not in self._known:
                 self._known.add(state)
                 self.states.append(state)
@@ -207,6 +219,49 @@ def larger_instances(problem: Problem) -> Iterator[Walks]:
                 walks = Walks(_resized(problem, cycle([sets]), cycle([numbers]), 0))
                 walks.walk(4 * _STATES, 2 * _SECONDS)
                 yield walks
+
+
+def instances_at_numerals(problem: Problem) -> Iterator[Walks]:
+    """Deep walks in which the numbers reach a large numeral of the module, as in ``counter % 256``."""
+    system, numerals = problem.system, set[int]()
+    for whole in reached([system.init, system.next, problem.goal, *problem.related], system.own):
+        for term in subterms(whole):
+            if isinstance(term, Num) or is_builtin(term, "^"):
+                value = evaluate_term(term, Interpretation(definitions=system.definitions))
+                if isinstance(value, int) and value in _NUMERALS:
+                    numerals.add(value)
+    if not numerals:
+        return
+    with suppress(*FAILURES):
+        small = small_instances(system, 2)[0].constants
+        numbers = [constant for constant, value in small.items() if isinstance(value, int)]
+        # One at a time comes first, because another number may be that of the processes.
+        groups = dict.fromkeys([*((constant,) for constant in numbers), tuple(numbers)] if numbers else [])
+        for numeral, group, beyond in product(sorted(numerals), groups, (0, 1)):
+            if numeral ** _dimensions(system, group) >= _NUMERALS.stop:
+                continue  # no budget can interrupt the building of a single value
+            with suppress(*FAILURES):
+                instance = instance_of(problem, {**small, **dict.fromkeys(group, numeral + beyond)})
+                conditions(instance)  # raises NotExplored if an ASSUME is false
+                walks = Walks(instance)
+                walks.walk(_STATES + _ROUNDS * numeral, _SECONDS / 2, depth=_ROUNDS * numeral)
+                yield walks
+
+
+def _dimensions(system: TransitionSystem, constants: Sequence[Symbol]) -> int:
+    """How deeply the constructors of functions and sets nest whose domains depend on these constants."""
+
+    @cache
+    def depth(term: Term) -> int:
+        parts, own = [*children(term)], 0
+        if isinstance(term, Apply) and term.op in system.own and not system.own[term.op].recursive:
+            parts.append(system.own[term.op].body)
+        if isinstance(term, Bind) and term.binder in (Binder.FUNCTION, Binder.MAP):
+            domains = (symbols_in(bound.domain, system.own) for bound in term.bounds if bound.domain)
+            own = sum(not set(used).isdisjoint(constants) for used in domains)
+        return own + max(map(depth, parts), default=0)
+
+    return max(depth(system.init), depth(system.next))
 
 
 def _resized(problem: Problem, sets: Iterator[int], numbers: Iterator[int], switch: int) -> Instance:

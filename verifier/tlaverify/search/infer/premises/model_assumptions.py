@@ -117,19 +117,28 @@ def _numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
 def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
     """Assumptions that are true of the model's constants and false of ``others``. None bounds a size.
 
-    They are the ``choices``; if there are none, that sets are not empty; else orders between numbers.
+    They are the ``choices``; if there are none, that sets are not empty.
     """
     if not isinstance(system, SystemWithExamples):
         return []
     own = system.examples
-    empty = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    empty: list[Term] = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    return choices(system, others) or empty
+
+
+def excluding_orders(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
+    """Like ``excluding``, for orders between numbers.
+
+    ``Count <= Limit`` may be intended, or may hide a bug.  Only the author knows, so no answer assumes it.
+    """
+    own = system.examples if isinstance(system, SystemWithExamples) else {}
     numbers = [
         (c, v, w) for c, v in own.items() if isinstance(v, int) and isinstance(w := others.get(c), int)
     ]
     pairs_ = list(permutations(numbers, 2))
     weak = [builtin("<=", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a <= b and x > y]
     strict = [builtin("<", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a < b and x == y]
-    return [*(choices(system, others) or empty or weak or strict)]
+    return [*(weak or strict)]
 
 
 def _nonempty(set_: Term) -> Term:

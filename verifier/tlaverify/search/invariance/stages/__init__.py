@@ -36,6 +36,7 @@ from tlaverify.search.invariance.apart import apart_from_reachable
 from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.stages.mined import (
+    with_constants_from_numerals,
     with_larger_constants,
     with_mined_lemmas,
     with_mined_lemmas_first,
@@ -89,6 +90,7 @@ def _learn_or_mine(run: InferenceRun) -> Inference | None:
 
 STAGES: Final[tuple[Stage, ...]] = (
     without_lemmas,
+    with_constants_from_numerals,
     with_mined_lemmas_first,
     with_fewer_types,
     by_enumeration,

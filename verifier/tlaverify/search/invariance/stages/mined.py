@@ -9,12 +9,12 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import Cost, pause, without_checkpoints
+from tlaverify.search.engine.turns import Cost, at_most, pause, without_checkpoints
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.written import lemma_of, true_definitions, written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.solved import solve_counterexample
-from tlaverify.search.infer.mining.walks import Walks, evidence, larger_instances
+from tlaverify.search.infer.mining.walks import Walks, evidence, instances_at_numerals, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.invariance.certify.check import Checked
 from tlaverify.search.invariance.certify.plain import PlainProver
@@ -25,6 +25,8 @@ from tlaverify.search.invariance.outcome import Inference, Synthesised
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import as_consequence, with_own_predicates
 
+_NUMERAL_SECONDS: Final = 2.0
+"""All goals of a model wait for these walks, and most models have no such bug."""
 _OWN_LEMMAS: Final = 3
 """Many modules have one or two invariants that their model does not check."""
 _MAX_PROOFS: Final = 10
@@ -221,6 +223,17 @@ def with_larger_constants(run: InferenceRun) -> None:
     pause(Cost.WRITTEN)
     run.on_status("simulating with larger constants")
     for walks in _larger(run):
+        walks.check(run.problem.goal)
+
+
+def with_constants_from_numerals(run: InferenceRun) -> None:
+    """Like ``with_larger_constants``.  It comes before the learners, whose circuits cannot count so far."""
+    if run.shared.at_numerals is None:
+        run.shared.at_numerals = []
+        with at_most(run.budget * _NUMERAL_SECONDS):
+            for walks in instances_at_numerals(run.problem):
+                run.shared.at_numerals.append(walks)
+    for walks in run.shared.at_numerals:
         walks.check(run.problem.goal)
 
 

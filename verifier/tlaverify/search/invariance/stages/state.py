@@ -45,6 +45,7 @@ class SharedState:
     domains     the same, with only the domains of functions.
     mine, prover, unproved  what all ``shapes`` share.
     larger      the walks with larger constants, once a goal has needed them.
+    at_numerals  the same for constants from the numerals of the module.
     """
 
     proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
@@ -58,6 +59,7 @@ class SharedState:
     prover: PlainProver | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
+    at_numerals: list[Walks] | None = None
     _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)

@@ -1,0 +1,44 @@
+"""``verify infer`` reports a violation that the constants of the model hide."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+Folder = Any
+
+
+def test_an_order_is_offered_but_not_assumed(folder: Folder) -> None:
+    folder.copy("constants/hollow-order")
+    assert folder.verify("infer Ingest.tla -p Inv") == 10
+    assert "with other constants it is not" in folder.output and "initial state" in folder.output
+    assert "proved with ASSUME Count <= Limit" in folder.output
+    folder.edit("Ingest.tla", "Init ==", "ASSUME Count <= Limit\nInit ==")
+    assert folder.verify("infer Ingest.tla -p Inv") == 0
+
+
+@pytest.mark.slow
+def test_a_violation_stays_if_no_order_gives_a_proof(folder: Folder) -> None:
+    folder.copy("constants/violation-withheld")
+    assert folder.verify("infer Uploads.tla -p Inv --budget 0.2") == 10
+    assert "with other constants; true in all 16 states" in folder.output
+
+
+@pytest.mark.parametrize(("numeral", "value"), [("256", 256), ("2^7", 128)])
+def test_constants_come_from_the_numerals(folder: Folder, numeral: str, value: int) -> None:
+    folder.copy("constants/violation-missed")
+    folder.edit("Handles.tla", "256", numeral)
+    assert folder.verify("infer Handles.tla -p Inv") == 10
+    assert f"MaxReuse = {value}" in folder.output
+
+
+@pytest.mark.slow
+def test_no_order_is_assumed_for_a_step_property(folder: Folder) -> None:
+    body = r"""CONSTANTS Soft, Hard
+VARIABLE used
+Spec == used = 0 /\ [][used < Soft /\ used' = used + 1]_used
+Fits == [][used' <= Hard]_used"""
+    folder.module("Pool", body, "SPECIFICATION Spec\nCONSTANTS Soft = 2 Hard = 5\nPROPERTY Fits")
+    assert folder.verify("infer Pool.tla -p Fits") == 10
+    assert "ASSUME Soft <= Hard" in folder.output
