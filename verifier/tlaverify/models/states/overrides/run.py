@@ -26,6 +26,8 @@ FIXED_KEYS: Final = ("config", "duration", "exit", "pause")
 MAX_PRINTED: Final = 1000
 """The number of different lines that are kept.  A Print in an action can give millions."""
 _STATISTICS: Final = ("diameter", "distinct", "generated", "queue")
+_COMPOSITION: Final = "-Dtlc2.tool.impl.Tool.cdot"
+"""The switch with which TLC composes actions.  Here that is always on."""
 _NAMED: Final = "s:"
 """The prefix of a register with a name."""
 
@@ -101,6 +103,8 @@ class TlcRun:
             return self.moment.queue
         if key == "duration" and self.like_tlc:
             return 0  # no verdict may depend on the speed of the machine
+        if key == _COMPOSITION and self.like_tlc:
+            return "true"
         if key == "config" and self.config:
             return function(self.config)
         self._observe(key)
