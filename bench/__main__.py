@@ -36,6 +36,7 @@ SCRIPTS: Final = {
     },
     "Searches for faults": {
         "against_tlc": "compare the verdicts and state counts of models with TLC's",
+        "against_pcal": "compare translations of PlusCal with pcal.trans, and list the stale ones",
         "random_models": "write small random TLC models for against_tlc",
         "compare_values": "compare the values of random expressions with TLC's",
         "proof_drill": "look for false steps that are proved, in random proofs",

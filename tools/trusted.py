@@ -47,6 +47,7 @@ WORDING = (
     "language.syntax.labels",
     "language.semantics.problems",
     "language.semantics.name_errors",
+    "language.semantics.translations",
     "obligations.temporal_goals",
 )
 """Modules that only word or raise errors.  ``returned_by_wording`` shows that they return nothing else."""

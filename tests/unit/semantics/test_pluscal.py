@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.language.semantics.load import load_module
-from tlaverify.language.semantics.pluscal import stale_translations
+from tlaverify.language.semantics.translations import translation_warnings
 
 LOCK = """---- MODULE Lock ----
 EXTENDS Naturals, Sequences, TLC
@@ -95,7 +95,7 @@ def translated(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
 
 def warned(folder: Path, name: str, text: str) -> list[str]:
     (folder / f"{name}.tla").write_text(text, encoding="utf-8")
-    return [d.message for d in stale_translations(load_module(folder / f"{name}.tla"))]
+    return [d.code for d in translation_warnings(load_module(folder / f"{name}.tla"))]
 
 
 LATER = {
@@ -116,9 +116,7 @@ def with_crc(text: str, algorithm: str) -> str:
     return text[: found.start()] + first + found[2] + f"{found[3]} \n" + text[found.end() :]
 
 
-FAIRNESS = "the PlusCal algorithm and its translation differ in the fairness of processes"
-ALGORITHM = "the PlusCal algorithm has changed since it was translated"
-TRANSLATION = "this translation has changed since PlusCal's translator wrote it"
+STALE = ["stale-translation"]
 
 
 @pytest.mark.parametrize(
@@ -127,32 +125,38 @@ TRANSLATION = "this translation has changed since PlusCal's translator wrote it"
         ("Lock", "", "", []),
         ("Sum", "", "", []),
         ("Turns", "", "", []),
-        ("Turns", "turn := Other(self)", "turn := self", [ALGORITHM]),
-        ("Turns", "flag[self] := FALSE", "skip", [ALGORITHM]),
-        ("Turns", "turn = 1;", "turn = 2;", [ALGORITHM]),
-        ("Lock", "tries < 2", "tries < 3", [ALGORITHM]),
-        ("Lock", "seen[self] + last", "seen[self] - last", [ALGORITHM]),
-        ("Lock", "leave:", "exit:", [ALGORITHM]),
-        ("Lock", "put(self, queue);", "", [ALGORITHM]),
-        ("Lock", "owner := self ||", "", [ALGORITHM]),
-        ("Lock", "last \\in {1, 2}", "last \\in {2, 1}", [ALGORITHM]),
+        ("Turns", "turn := Other(self)", "turn := self", STALE),
+        ("Turns", "flag[self] := FALSE", "skip", STALE),
+        ("Turns", "turn = 1;", "turn = 2;", STALE),
+        ("Lock", "tries < 2", "tries < 3", STALE),
+        ("Lock", "seen[self] + last", "seen[self] - last", STALE),
+        ("Lock", "leave:", "exit:", STALE),
+        ("Lock", "put(self, queue);", "", STALE),
+        ("Lock", "owner := self ||", "", STALE),
+        ("Lock", "last \\in {1, 2}", "last \\in {2, 1}", STALE),
         ("Lock", "\\* in line", "\\* tries < 3", []),
-        ("Lock", "--algorithm", "--fair algorithm", [ALGORITHM]),
-        ("Lock", "wait: await", "wait await", [ALGORITHM]),
-        ("Turns", "process (", "fair process (", [ALGORITHM]),
+        ("Lock", "--algorithm", "--fair algorithm", STALE),
+        ("Lock", "wait: await", "wait await", STALE),
+        ("Turns", "process (", "fair process (", STALE),
         ("Fair", "", "", []),
-        ("Fair", "fair process", "process", [FAIRNESS]),
-        ("Fair", "ncs:", "ncs:+", [ALGORITHM]),
-        ("Fair", "--algorithm", "--fair algorithm", [ALGORITHM]),
-        ("Sum", "k = 1", "k = 2", [ALGORITHM]),
-        ("Sum", "return;", "skip; return;", [ALGORITHM]),
-        ("Sum", "with m = n - 1", "with m = n", [ALGORITHM]),
+        ("Fair", "fair process", "process", STALE),
+        ("Fair", "ncs:", "ncs:+", STALE),
+        ("Fair", "--algorithm", "--fair algorithm", STALE),
+        ("Sum", "--fair algorithm", "--algorithm", STALE),
+        ("Fair", "fair process", "fair+ process", STALE),
+        ("Turns", "turn' = turn", "UNCHANGED turn", []),
+        ("Turns", "/\\ turn' = turn", "", STALE),
+        ("Turns", "vars == << flag, turn,", "vars == << flag,", STALE),
+        ("Turns", "\nNext ==", "\nASSUME FALSE\nNext ==", STALE),
+        ("Sum", "k = 1", "k = 2", STALE),
+        ("Sum", "return;", "skip; return;", STALE),
+        ("Sum", "with m = n - 1", "with m = n", STALE),
         ("Sum", "\n  loop: while", "\n  (* at first *)\n  loop:  while", []),
-        ("Sum", "n * 2", "n * 3", [ALGORITHM]),
-        ("Sum", "total \\in Nat", "total \\in Int", [ALGORITHM]),
+        ("Sum", "n * 2", "n * 3", STALE),
+        ("Sum", "total \\in Nat", "total \\in Int", STALE),
         ("Sum", "\nlast ==", "\n\nlast ==", []),  # the translator counts no empty lines
-        ("Sum", "/\\ total' = total + k", "/\\ total' = total + k + 0", [TRANSLATION]),
-        ("Lock", "/\\ owner = 0\n", "/\\ owner = 0 \n", [TRANSLATION]),
+        ("Sum", "/\\ total' = total + k", "/\\ total' = total + k + 0", STALE),
+        ("Lock", "/\\ owner = 0\n", "/\\ owner = 0 \n", []),
     ],
 )
 def test_stale_translations(
@@ -163,7 +167,7 @@ def test_stale_translations(
         assert old in module
         assert warned(tmp_path, name, module.replace(old, new, 1) if old else module) == said
     without = re.sub(r"(BEGIN|END) TRANSLATION.*", r"\1 TRANSLATION", text)
-    assert warned(tmp_path, name, without.replace(old, new, 1) if old else without) == []
+    assert warned(tmp_path, name, without.replace(old, new, 1) if old else without) == said
 
 
 def test_the_changed_line_is_shown(translated: dict[str, str], tmp_path: Path) -> None:
@@ -171,5 +175,5 @@ def test_the_changed_line_is_shown(translated: dict[str, str], tmp_path: Path) -
     for module in (translated["Sum"], with_crc(translated["Sum"], LATER["Sum"][1])):
         for old, new in (("m = n - 1", "m = n - 2"), ("end with;", "end when;")):
             path.write_text(module.replace(old, new, 1), encoding="utf-8")
-            (warning,) = stale_translations(load_module(path))
+            (warning,) = translation_warnings(load_module(path))
             assert new in path.read_text(encoding="utf-8").split("\n")[warning.annotations[0].place.line - 1]

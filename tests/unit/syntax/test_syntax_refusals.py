@@ -17,7 +17,7 @@ from tlaverify.kernel.codes import CODES
         ("A == (x + [y)", (2, 13), "syntax", "unexpected )", ""),
         ("A == x\n   y", (3, 4), "syntax", "unexpected y", ""),
         ("VARIABLE x y", (2, 12), "syntax", "unexpected y", ""),
-        ("A = 3", (2, 5), "syntax", "unexpected 3", "with =="),
+        ("A = 3", (2, 3), "syntax", "expected == after A", "with =="),
         ("A == [f EXCEPT ![x] == 3]", (2, 21), "syntax", "unexpected ==", "equality is written ="),
         ("A == \\A x \\in S, y : z", (2, 20), "syntax", "unbounded variables", "every variable"),
         ("A == “x”", (2, 6), "syntax", "U+201C", "ASCII"),

@@ -63,6 +63,8 @@ CODES: dict[str, str] = {
     "output": "what a model has printed or written",
     "weak-check": "a specification or a check says less than it seems to",
     "clash": "two extended modules define a name differently",
+    "model-selection": "models were left out, or the module of a configuration was guessed",
+    "pluscal": "a PlusCal algorithm has a mistake, or its translation may surprise",
     "stale-translation": "a PlusCal algorithm and its translation no longer agree",
     "odd-field": "a record field that is probably misspelt",
     "idle-action": "an action never happens, or changes nothing, in the small instances explored",

@@ -32,6 +32,7 @@ from tlaverify.language.semantics.elaborate import expression
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import Declared, Defined, FactEntry, Scope
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.source import Source
 from tlaverify.language.syntax.walk import nodes
 
 _CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "[]", "<>", "~>", "'", "ENABLED")
@@ -94,7 +95,8 @@ class Spelling:
             entry = scope.lookup(symbol.name)
             if symbol.level is Level.TEMPORAL and isinstance(entry, Defined) and entry.text is not None:
                 inner = _with_variables(scope, (name for name, _ in entry.text.params))
-                self._phrases += _phrases(entry.text.body, inner, ModuleEditor(entry.text.scope.source.text))
+                body, editor = _written(entry.text.body, entry.text.scope.source)
+                self._phrases += _phrases(body, inner, editor)
 
     def phrase(self, term: Term) -> Phrase | None:
         """The atom or quantified formula that means the term."""
@@ -140,6 +142,20 @@ class Spelling:
         if any(values.get(name, name) != name for record in records for name, _ in record.fields):
             return None  # the field would be renamed with the variable
         return renamed_text(re.sub(r"\n *", " ", phrase.editor.source(phrase.node)), values)
+
+
+def _written(body: ast.Expr, source: Source) -> tuple[ast.Expr, ModuleEditor]:
+    """The body of a definition, in a text that has it."""
+    editor = ModuleEditor(source.text)
+    if editor.source(body):
+        return body, editor
+    # It points into a comment, so it comes from PlusCal that was translated in memory.
+    from tlaverify.language.syntax.pluscal.insert import translated_source
+
+    editor = ModuleEditor(translated_source(source).text)
+    return next(
+        (u.body for u in editor.tree.units if isinstance(u, ast.OpDef) and u.body == body), body
+    ), editor
 
 
 def _phrases(node: ast.Expr, scope: Scope, editor: ModuleEditor) -> Iterator[Phrase]:

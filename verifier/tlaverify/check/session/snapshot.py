@@ -18,9 +18,9 @@ from tlaverify.language.semantics.fields import odd_fields
 from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.language.semantics.places import Places
-from tlaverify.language.semantics.pluscal import stale_translations
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import guessed_values, two_readings
+from tlaverify.language.semantics.translations import translation_warnings
 from tlaverify.models.states.overrides.warnings import tlc_differences
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.outline import StepOutline, outline_of
@@ -114,7 +114,7 @@ def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
         tlc_differences,
         odd_fields,
         clashing_definitions,
-        stale_translations,
+        translation_warnings,
     )
     return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 

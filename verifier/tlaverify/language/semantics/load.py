@@ -18,6 +18,7 @@ from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import DISK, Files, file_state
 from tlaverify.language.semantics.modules import elaborate_module
+from tlaverify.language.semantics.pluscal import with_translation
 from tlaverify.language.semantics.problems import did_you_mean, refuse
 from tlaverify.language.semantics.program import InstanceUnit, ModuleInfo, Program
 from tlaverify.language.semantics.scope import Scope
@@ -439,7 +440,10 @@ class _Loader:
         reading = _Reading(node.name, library)
         self._stack.append(reading)
         try:
-            return elaborate_module(node, source, self._find, origin, library), reading
+            info = with_translation(
+                node, source, lambda n: elaborate_module(n, source, self._find, origin, library)
+            )
+            return info, reading
         finally:
             self._stack.pop()
 

@@ -10,6 +10,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry, Scope, Text
+from tlaverify.language.semantics.translations import place_in_algorithm
 from tlaverify.language.syntax import ast
 
 
@@ -46,6 +47,12 @@ class Places:
         if symbol not in self._found:
             self._found[symbol] = self._parts(symbol)
         return self._found[symbol].get(_key(part)) or (None if definition is None else definition.place)
+
+    def origin(self, part: Term | None, symbol: Symbol) -> Place | None:
+        """Like ``of``, but a part of a PlusCal translation gets its place in the algorithm."""
+        place = self.of(part, symbol)
+        text = (self._texts or {}).get(symbol)
+        return place_in_algorithm(place, text.scope.source) if place and text else place
 
     def _parts(self, symbol: Symbol) -> Mapping[Term, Place]:
         if self._texts is None:

@@ -442,12 +442,16 @@ class Separator(Node):
 
 @dataclass(frozen=True, slots=True)
 class Module(Node):
-    """``problems`` are the errors in theorems that could not be read (see ``recover``)."""
+    """``problems`` are the errors in theorems that could not be read (see ``recover``).
+
+    ``translated`` says that some units are not in the text: they come from its PlusCal algorithm.
+    """
 
     name: str
     extends: tuple[tuple[str, Span], ...]
     units: tuple[Unit, ...]
     problems: tuple[Diagnostic, ...] = field(compare=False, repr=False, default=())
+    translated: bool = False
 
 
 @dataclass(frozen=True, slots=True)

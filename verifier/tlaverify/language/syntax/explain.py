@@ -37,7 +37,7 @@ _HEAD = re.compile(r"\w+\s*(?:\([^()\n]*\)|\[[^\]\n]*\])?\s*(?:==(?!=)|≜)")
 _HEAD_BEFORE = re.compile(r"\w+\s*(?:\([^()\n]*\)|\[[^\]\n]*\])?\s*==\s*\Z")
 _NAME_BEFORE = re.compile(r"\w+\s*(?:\([^()\n]*\))?\s*\Z")
 _WORD_BEFORE = re.compile(r"(\w+)\s*\Z")
-_EQUALS = re.compile(r"^\s*(?:LOCAL\s+)?\w+\s*(?:\([^()\n]*\))?\s*=\s*\Z", re.MULTILINE)
+_NAME_EQUALS = re.compile(r"^ *(?:LOCAL +)?(\w+) *(?:\([^()\n]*\) *)?=(?![=<>|])", re.MULTILINE)
 _HEADER = re.compile(r"-{4,}\s*MODULE\s+\w+\s*-{4,}")
 _UNIT = re.compile(r"\n(?=(?:THEOREM|LEMMA|\w+\s*==))")
 _NOT_NEWLINE = re.compile(r"[^\n]")
@@ -86,6 +86,11 @@ def explain_error(
             (Annotation(source.place(span), "its last step"),),
             hints=(f"end the proof with <{structure.level}> QED",),
         )
+    if typo := _definition_with_equals(text, offset, language):
+        place = Annotation(source.place(blanked.span(typo.end() - 1, typo.end())))
+        return Diagnostic(
+            "syntax", f"expected == after {typo[1]}", (place,), hints=("a definition is written with ==",)
+        )
     match = _TOKEN.match(text, offset)
     token = match[0] if match else ""
     annotations = [Annotation(source.place(blanked.span(offset, offset + max(1, len(token)))))]
@@ -97,6 +102,20 @@ def explain_error(
     if step is not None:
         annotations.append(Annotation(source.place(blanked.span(*step)), "in or after this step"))
     return Diagnostic("syntax", message, tuple(annotations), hints=hints)
+
+
+def _definition_with_equals(text: str, offset: int, language: Language) -> re.Match[str] | None:
+    """``Name =`` at the start of a line before the error, if the error is gone with ``==`` in its place.
+
+    The parser stops later, because ``a = b ==`` could define the operator ``=``.
+    """
+    for typo in list(_NAME_EQUALS.finditer(text, 0, offset + 2))[-1:]:
+        following = _UNIT.search(text, max(offset, typo.end()))
+        rest = text[typo.end() : following.start()] + "\n====" if following else text[typo.end() :]
+        mended = f"{text[: typo.end()]}={rest}".encode("utf-16-le", "surrogatepass")
+        if not Parser(language).parse(mended, encoding="utf16le").root_node.has_error:
+            return typo
+    return None
 
 
 def _stop(blanked: Blanked, encoded: bytes, root: Node, language: Language) -> tuple[int, list[str]]:
@@ -221,13 +240,6 @@ def _mixed_bounds(text: str, offset: int, token: str) -> _Found:
     return None
 
 
-def _equals_for_definition(text: str, offset: int, token: str) -> _Found:
-    begin = text.rfind("\n", 0, offset) + 1
-    if _EQUALS.search(text, begin, offset):
-        return f"unexpected {token}", ("a definition is written with ==",)
-    return None
-
-
 def _definition_inside(text: str, offset: int, token: str) -> _Found:
     if _HEAD.match(text, offset):
         return f"a definition begins at {token}, but the text before it is incomplete", ()
@@ -253,7 +265,6 @@ _RULES: Final[tuple[Callable[[str, int, str], _Found], ...]] = (
     _strange_character,
     _def_after_obvious,
     _mixed_bounds,
-    _equals_for_definition,
     _definition_inside,
     _unit_inside,
     _reserved,

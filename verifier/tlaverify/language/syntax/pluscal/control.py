@@ -1,18 +1,26 @@
-"""Express control flow with the variables ``pc`` and ``stack``, as the translator does before it writes TLA+.
+"""Split an algorithm into steps, and express its control flow with the variables ``pc`` and ``stack``.
 
-This changes the tree as the translator does, because the checksum is computed afterwards.  The last statement
-of a nested block is replaced by its translation; the statements at the top of each step are kept.
+Example: a: while x > 0 do x := x - 1 end while; b: ...
+gives    a: if x > 0 then x := x - 1; pc := "a" else pc := "b" end if
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
-from tlaverify.language.syntax.pluscal.parse import NotPlusCal
-from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, Unit, before_label, steps
+from tlaverify.language.syntax.pluscal.tree import (
+    Algorithm,
+    Block,
+    Statement,
+    Unit,
+    before_label,
+    statements_in,
+    steps,
+)
 
 
 @dataclass(slots=True, eq=False)
@@ -23,63 +31,57 @@ class AtomicStep:
     unit: Unit | None
     block: Block
     label: str = ""
+    origin: Span = NOWHERE
 
 
-def add_control(algorithm: Algorithm) -> list[AtomicStep]:
-    """Transform the algorithm, whose names must be distinct.  Returns all its steps.  Raises NotPlusCal."""
-    control = _Control(algorithm.procedures)
-    units = (*algorithm.procedures, *algorithm.processes)
-    every: list[tuple[Unit | None, Block]] = [(unit, unit.body) for unit in units]
+def add_control(algorithm: Algorithm, with_pc: bool) -> list[AtomicStep]:
+    """Transform a valid algorithm with distinct names.  Returns its steps in the order of ``pcal.trans``."""
+    control = _Control(algorithm)
+    every: list[tuple[Unit | None, Block]] = [(unit, unit.body) for unit in algorithm.units]
     if not algorithm.processes:
         every.append((None, algorithm.body))
-    if algorithm.procedures or algorithm.jumps or not all(_is_one_loop(body) for _, body in every):
-        for control.unit, body in every:
-            control.translate_steps(body, "Error" if control.unit in algorithm.procedures else "Done")
-    else:
-        loops = ((unit, body[0].blocks[0]) for unit, body in every if body)
-        control.actions += (AtomicStep(unit.name if unit else "Next", unit, body) for unit, body in loops)
-    for _, body in every:
-        _sort_assignments(body)
+    for unit, body in every:
+        control.unit = unit
+        if with_pc:
+            control.translate_steps(body, "Error" if unit in algorithm.procedures else "Done")
+        else:
+            name, loop = unit.name if unit else "Next", body[0]
+            control.actions.append(AtomicStep(name, unit, loop.blocks[0], origin=loop.label_origin))
     return control.actions
 
 
-def _is_one_loop(body: Block) -> bool:
-    """Whether the body is a ``while TRUE`` loop without labels inside, which needs no ``pc``."""
-    return not body or (
-        len(body) == 1
-        and body[0].kind == "while"
-        and _text(body[0].values[0]) == "TRUE"
-        and not _has_label(body[0].blocks[0])
-    )
+def needs_pc(algorithm: Algorithm) -> bool:
+    """Whether any process is more than a ``while TRUE`` loop with one step."""
+    if algorithm.procedures or algorithm.jumps:
+        return True
+    bodies = _main_bodies(algorithm)
+    return not all(_is_endless(b) and not any(s.label for s in statements_in(*b[0].blocks)) for b in bodies)
 
 
-def _has_label(block: Block) -> bool:
-    return any(s.label or any(map(_has_label, s.blocks)) for s in block)
+def may_end(algorithm: Algorithm) -> bool:
+    """Whether all processes may reach "Done", as far as their form shows."""
+    jumps = (s for s in statements_in(*algorithm.bodies) if s.kind in ("goto", "callGoto"))
+    return any(s.names[-1] == "Done" for s in jumps) or not any(map(_is_endless, _main_bodies(algorithm)))
 
 
-def _text(expression: Expression) -> str:
-    return " ".join(token.text for line in expression.lines for token in line)
+def reentrant_tail_calls(algorithm: Algorithm) -> list[Statement]:
+    """Each ``call Q(); return`` in a procedure whose parameters an outer call of it may still need."""
+    reached = {unit.name: {unit.name, *unit.called} for unit in algorithm.procedures}
+    found: list[Statement] = []
+    for unit in algorithm.procedures:
+        body = list(statements_in(unit.body))
+        calls = (s for s in body if s.kind in ("call", "callGoto"))
+        if unit.parameters and any(unit.name in reached[call.names[0]] for call in calls):
+            found += (s for s in body if s.kind == "callReturn" and s.names[0] != unit.name)
+    return found
 
 
-def _sort_assignments(block: Block) -> None:
-    """Sort the parts of ``y := 1 || x := 2`` by variable, except in unreachable code after ``while TRUE``."""
-    dead = False
-    for statement in block:
-        dead = dead and not statement.label
-        if dead:
-            continue
-        if statement.kind == "assignment":
-            pairs = zip(statement.values[::2], statement.values[1::2], strict=True)
-            each = sorted(zip(statement.names, pairs, strict=True), key=lambda part: part[0])
-            statement.names = [name for name, _ in each]
-            statement.values = [value for _, pair in each for value in pair]
-        for part in statement.blocks:
-            _sort_assignments(part)
-        dead = statement.kind == "while" and _is_true(statement)
+def _main_bodies(algorithm: Algorithm) -> list[Block]:
+    return [unit.body for unit in algorithm.processes] or [algorithm.body]
 
 
-def _is_true(statement: Statement) -> bool:
-    return _text(statement.values[0]) in ("TRUE", "( TRUE )")
+def _is_endless(body: Block) -> bool:
+    return len(body) == 1 and body[0].kind == "while" and body[0].values[0].words == ["TRUE"]
 
 
 def _assignment(*pairs: tuple[str, str | Expression]) -> Statement:
@@ -90,24 +92,34 @@ def _assignment(*pairs: tuple[str, str | Expression]) -> Statement:
 
 
 class _Control:
-    def __init__(self, procedures: Iterable[Unit]) -> None:
-        self._procedures = {unit.name: unit for unit in procedures}
+    def __init__(self, algorithm: Algorithm) -> None:
+        self._procedures = {unit.name: unit for unit in algorithm.procedures}
+        self._reentrant = reentrant_tail_calls(algorithm)
         self.unit: Unit | None = None
         self.actions: list[AtomicStep] = []
 
     def translate_steps(self, block: Block, after: str) -> None:
         """Translate a sequence of steps.  The last one continues at the label ``after``."""
         for (label, statements), (following, _) in pairwise((*steps(block), (after, []))):
-            loop = statements.pop(0) if statements[0].kind == "while" else None
-            does = self._end_with_jump(statements, following)
-            if loop:
-                body = loop.blocks[0]
-                at = before_label(body)
-                again = self._end_with_jump(body[:at], body[at].label if at < len(body) else label)
-                branch = Statement("if", values=loop.values, blocks=[again, does])
-                does = again if _is_true(loop) else [branch]
-                self.translate_steps(body[at:], label)
-            self.actions.append(AtomicStep(label, self.unit, does, label))
+            step = AtomicStep(label, self.unit, [], label, statements[0].label_origin)
+            self.actions.append(step)
+            if statements[0].kind != "while":
+                step.block = self._end_with_jump(statements, following)
+                continue
+            loop, *rest = statements
+            self._translate_later_steps(loop.blocks[0], label)
+            step.block = self._first_step(loop.blocks[0], label)
+            if loop.values[0].words not in (["TRUE"], ["(", "TRUE", ")"]):
+                branches = [step.block, self._end_with_jump(rest, following)]
+                step.block = [Statement("if", values=loop.values, blocks=branches, origin=loop.origin)]
+
+    def _first_step(self, block: Block, after: str) -> Block:
+        """Translate the statements before the first label."""
+        at = before_label(block)
+        return self._end_with_jump(block[:at], block[at].label if at < len(block) else after)
+
+    def _translate_later_steps(self, block: Block, after: str) -> None:
+        self.translate_steps(block[before_label(block) :], after)
 
     def _end_with_jump(self, block: Block, after: str) -> Block:
         """Make every path through the block end with an assignment to ``pc``."""
@@ -132,9 +144,7 @@ class _Control:
             case "callReturn":
                 block[-1:] = self._call_and_return(last)
             case "return":
-                if last.names[0] == "null" and self.unit:  # a return in a macro
-                    last.names[0] = self.unit.name
-                block[-1:] = self._return(last.names[0])
+                block[-1:] = self._return()
             case "if" | "either":
                 open_ends = [self._end(part, after) for part in last.blocks]
                 if not all(open_ends):
@@ -151,40 +161,38 @@ class _Control:
     def _without_labels(self, statement: Statement, after: str) -> Statement:
         """The statement without its labelled parts, which become separate steps."""
         kept = []
+        if statement.kind == "labelIf":
+            for part in statement.blocks:
+                self._translate_later_steps(part, after)
         for part in statement.blocks:
-            at = before_label(part)
-            self.translate_steps(part[at:], after)
-            kept.append(self._end_with_jump(part[:at], part[at].label if at < len(part) else after))
-            if at:
-                part[:at] = kept[-1]
-        return Statement(statement.kind.removeprefix("label").lower(), values=statement.values, blocks=kept)
-
-    def _unit(self, name: str, arguments: int | None = None) -> Unit:
-        unit = self._procedures.get(name)
-        if unit is None or arguments not in (None, len(unit.parameters)):
-            raise NotPlusCal(f"there is no such procedure: {name}")
-        return unit
+            kept.append(self._first_step(part, after))
+            if statement.kind == "labelEither":
+                self._translate_later_steps(part, after)
+        return replace(statement, kind=statement.kind.removeprefix("label").lower(), blocks=kept)
 
     def _call(self, name: str, arguments: list[Expression], after: str, stack: str = "stack") -> Block:
-        unit = self._unit(name, len(arguments))
+        unit = self._procedures[name]
         local = [d.name for d in (*unit.variables, *unit.parameters)]
         fields = [f'procedure |-> "{name}"', f"pc |-> {after}", *(f"{name} |-> {name}" for name in local)]
-        frame = "<<[" + ",\n".join(fields) + f"]>>\n\\o {stack}"
+        frame = "<<[" + ",\n   ".join(fields) + f"]>> \\o {stack}"
         return [_assignment(("stack", frame), *_arguments(unit, arguments)), *_begin(unit)]
 
-    def _return(self, name: str) -> Block:
-        unit = self._unit(name)
+    def _return(self) -> Block:
+        unit = self.unit
+        assert unit is not None
         local = [d.name for d in (*unit.variables, *unit.parameters)]
         back = [_assignment((name, f"Head(stack).{name}")) for name in ("pc", *local)]
         return [*back, _assignment(("stack", "Tail(stack)"))]
 
     def _call_and_return(self, statement: Statement) -> Block:
         """A call followed by a return: its stack frame replaces the current one."""
-        to, own = statement.names
-        unit = self._unit(to, len(statement.values))
-        if own == to:
-            return [_assignment(*_arguments(unit, statement.values)), *_begin(unit)]
-        back = _assignment(*((d.name, f"Head(stack).{d.name}") for d in self._unit(own).variables))
+        to, own = statement.names[0], self.unit
+        assert own is not None
+        if own.name == to:
+            given = [_assignment(*_arguments(own, statement.values))] if statement.values else []
+            return [*given, *_begin(own)]
+        restored = [*own.variables, *own.parameters] if statement in self._reentrant else own.variables
+        back = _assignment(*((d.name, f"Head(stack).{d.name}") for d in restored))
         first, *others = self._call(to, statement.values, "Head(stack).pc", "Tail(stack)")
         return [Statement("assignment", back.names + first.names, back.values + first.values), *others]
 

@@ -25,17 +25,21 @@ class Expression:
         """The only token, if there is just one."""
         return self.lines[0][0] if len(self.lines) == 1 and len(self.lines[0]) == 1 else None
 
+    @property
+    def words(self) -> list[str]:
+        return [token.text for line in self.lines for token in line]
+
     def copy(self) -> Expression:
         """A copy with new tokens, moved to the left margin."""
-        return _at_margin([[Token(t.text, t.column, t.line) for t in line] for line in self.lines])
+        return _at_margin([[Token(t.text, t.column, t.line, t.origin) for t in line] for line in self.lines])
 
     def replace(self, given: Mapping[str, Expression]) -> None:
         """Replace names by expressions, in parentheses unless the expression is a single token."""
         marked = self.named(given)
         if not marked:
             return
-        if self.single:
-            new = given[self.lines[0][0].text].copy()
+        if self.single and not given[self.single.text].single:
+            new = given[self.single.text].copy()
             self.lines, self.anchors = new.lines, new.anchors
             return
         lines, anchors = self.lines, self.anchors
@@ -94,6 +98,8 @@ class Expression:
         """Replace the token, which must be the last one so far, by the value."""
         if value.single:
             token.text = value.single.text
+            if value.single.origin.line:
+                token.origin = value.single.origin
             return
         token.text = "("
         value = value.copy()
@@ -102,7 +108,7 @@ class Expression:
         self.lines[-1] += value.lines[0]
         self.lines += value.lines[1:]
         self.anchors += value.anchors[1:]
-        self.lines[-1].append(Token(")", self.lines[-1][-1].end))
+        self.lines[-1].append(Token(")", self.lines[-1][-1].end, origin=token.origin))
 
     def _follow_anchors(self) -> None:
         """Move each line by as many columns as the token above that determines its indentation."""
@@ -123,7 +129,8 @@ def expression(found: list[Token]) -> Expression:
 
 
 def expression_of(text: str) -> Expression:
-    return expression(tokens(text))
+    """An expression that the translation adds."""
+    return expression([Token(token.text, token.column, token.line) for token in tokens(text)])
 
 
 def _at_margin(lines: list[_Line]) -> Expression:

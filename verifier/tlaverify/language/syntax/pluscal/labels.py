@@ -6,16 +6,16 @@ call, a return, a jump, or a statement that contains labels.
 
 from __future__ import annotations
 
-from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Statement, statements_in
 
 _RETURNS = frozenset({"return", "callReturn"})
 _CALLS = frozenset({"call", "callGoto"})
 
 
-def add_labels(algorithm: Algorithm, root: str) -> None:
+def add_labels(algorithm: Algorithm, root: str) -> list[Statement]:
     """Add labels ``root1``, ``root2``, and so on.  Rename the kind of statements that contain labels.
 
-    The new kinds are ``labelIf`` and ``labelEither``.
+    The new kinds are ``labelIf`` and ``labelEither``.  Returns the statements that got a label.
     """
     labelling = _Labelling(algorithm, root)
     for unit in (*algorithm.processes, *algorithm.procedures):
@@ -26,6 +26,7 @@ def add_labels(algorithm: Algorithm, root: str) -> None:
     for unit in (*algorithm.processes, *algorithm.procedures):
         _mark(unit.body)
     _mark(algorithm.body)
+    return labelling.added
 
 
 def _mark(block: Block) -> bool:
@@ -39,14 +40,10 @@ def _mark(block: Block) -> bool:
     return found
 
 
-def _labels(block: Block) -> set[str]:
-    return {s.label for s in block}.union(*(_labels(part) for s in block for part in s.blocks))
-
-
 class _Labelling:
     def __init__(self, algorithm: Algorithm, root: str) -> None:
-        units = (*algorithm.procedures, *algorithm.processes)
-        self._taken = _labels(algorithm.body).union(*(_labels(unit.body) for unit in units))
+        self._taken = {statement.label for statement in statements_in(*algorithm.bodies)}
+        self.added: list[Statement] = []
         local = (d for unit in algorithm.procedures for d in (*unit.parameters, *unit.variables))
         self._local = frozenset(declaration.name for declaration in local)
         self._root = root
@@ -58,6 +55,8 @@ class _Labelling:
             self._number += 1
             if f"{self._root}{self._number}" not in self._taken:
                 statement.label = f"{self._root}{self._number}"
+                statement.label_origin = statement.called_at if statement.called_at.line else statement.origin
+                self.added.append(statement)
 
     def block(
         self, block: Block, assigned: frozenset[str], *, first: bool = False, in_with: bool = False

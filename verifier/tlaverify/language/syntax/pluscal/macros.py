@@ -7,15 +7,21 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tlaverify.kernel.words import plural
 from tlaverify.language.syntax.pluscal.expressions import Expression
 from tlaverify.language.syntax.pluscal.parse import NotPlusCal
-from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Macro, Statement
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Macro, Statement, statements_in
 
 
 def expand_macros(algorithm: Algorithm) -> None:
     """Expand all calls.  A macro may call earlier macros.  Raises NotPlusCal."""
     before: dict[str, Macro] = {}
     for name, macro in algorithm.macros.items():
+        if not macro.body:
+            raise NotPlusCal(f"the macro {name} has no statement")
+        for statement in statements_in(macro.body):
+            if statement.label:
+                raise NotPlusCal("a macro cannot contain a label", statement.label_origin)
         _expand(macro.body, before)
         before[name] = macro
     for unit in (*algorithm.procedures, *algorithm.processes):
@@ -34,12 +40,15 @@ def _expand(block: Block, macros: Mapping[str, Macro]) -> None:
 
 def _called(call: Statement, macros: Mapping[str, Macro]) -> Block:
     macro = macros.get(call.names[0])
-    if macro is None or len(macro.parameters) != len(call.values):
-        raise NotPlusCal(f"there is no such macro: {call.names[0]}")
+    if macro is None:
+        raise NotPlusCal(f"there is no macro {call.names[0]}", call.origin, "a procedure needs the word call")
+    if len(macro.parameters) != len(call.values):
+        raise NotPlusCal(f"{call.names[0]} takes {plural(len(macro.parameters), 'argument')}", call.origin)
     given = dict(zip(macro.parameters, call.values, strict=True))
     found = [_with_arguments(statement, given) for statement in macro.body]
-    if found:
-        found[0].label = call.label
+    found[0].label, found[0].label_origin = call.label, call.label_origin
+    for statement in statements_in(found):
+        statement.called_at = call.origin
     return found
 
 
@@ -57,4 +66,4 @@ def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> St
                 target.drop_first()
                 target.append(values[2 * n])
                 values[2 * n] = target
-    return Statement(statement.kind, names, values, blocks)
+    return Statement(statement.kind, names, values, blocks, origin=statement.origin)

@@ -10,21 +10,23 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
-from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Statement, Unit
 
 _GLOBAL, _LABEL, _PROCEDURE, _PROCESS, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER = range(7)
 _VARIABLES: Final = frozenset({_GLOBAL, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER})
 
 
-def rename(algorithm: Algorithm) -> None:
-    """Make the names distinct, and close ``unit.called`` transitively.  Raises NotPlusCal."""
+def rename(algorithm: Algorithm) -> list[tuple[str, str, str]]:
+    """Make the names distinct, and close ``unit.called`` transitively.
+
+    Returns the process or procedure, the old name and the new name of all that was renamed.
+    """
     names = _Names(algorithm)
-    for unit in (*algorithm.procedures, *algorithm.processes):
+    for unit in algorithm.units:
         names.rename_unit(unit)
     names.rename_block(algorithm.body, "")
-    if algorithm.processes:
-        _close_calls(algorithm)
+    _close_calls(algorithm)
+    return names.changes()
 
 
 def _close_calls(algorithm: Algorithm) -> None:
@@ -38,10 +40,8 @@ def _close_calls(algorithm: Algorithm) -> None:
     for unit in algorithm.procedures:
         unit.called = called[unit.name]
     for unit in algorithm.processes:
-        if not set(unit.called) <= set(names):
-            raise NotPlusCal(f"{unit.name} calls an undefined procedure")
         for name in unit.called:  # grows during the iteration
-            unit.called += [n for n in called[name] if n not in unit.called]
+            unit.called += [n for n in called.get(name, ()) if n not in unit.called]
 
 
 @dataclass(slots=True, eq=False)
@@ -96,6 +96,9 @@ class _Names:
                 entry.new += next(more, str(entry.kind))
                 used[entry.new] += 1
 
+    def changes(self) -> list[tuple[str, str, str]]:
+        return [(e.context, e.name, e.new) for e in self._entries.values() if e.name != e.new]
+
     def _get(self, kind: int, context: str, name: str) -> str:
         entry = self._entries.get((kind, context, name))
         return entry.new if entry else name
@@ -112,6 +115,7 @@ class _Names:
         self.rename_block(unit.body, context)
         unit.minus[:] = [self._get(_LABEL, context, label) for label in unit.minus]
         unit.plus[:] = [self._get(_LABEL, context, label) for label in unit.plus]
+        unit.called = [self._get(_PROCEDURE, "", name) for name in unit.called]
         unit.name = self._get(_PROCEDURE if unit.identity is None else _PROCESS, "", context)
 
     def _rename_declaration(self, declaration: Declaration, context: str) -> None:
@@ -136,8 +140,10 @@ class _Names:
             names[:] = [self._variable(context, name) for name in names]
         elif statement.kind == "goto":
             names[:] = [self._get(_LABEL, context, name) for name in names]
+        elif statement.kind == "callGoto":
+            names[:] = self._get(_PROCEDURE, "", names[0]), self._get(_LABEL, context, names[1])
         elif statement.kind != "with":
-            names[:] = [self._get(_PROCEDURE, context, name) for name in names]
+            names[:] = [self._get(_PROCEDURE, "", name) for name in names]
         for value in statement.values:
             self._rename_in(value, context)
         for part in statement.blocks:

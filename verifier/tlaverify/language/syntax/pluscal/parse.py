@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
+from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression, expression_of
 from tlaverify.language.syntax.pluscal.tokens import Token, tokens
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Macro, Statement, Unit
@@ -21,17 +23,17 @@ _NEEDS_NO_SEMICOLON: Final = frozenset({
 })  # fmt: skip
 _NO_LABEL: Final = _KEYWORDS | {"when", "await"}
 _END_OF_VARIABLES: Final = frozenset({"begin", "{", "procedure", "process", "fair", "define", "macro"})
-_LEFT: Final = frozenset({"(", "[", "{", "<<", "⟨"})
-_RIGHT: Final = frozenset({")", "]", "}", ">>", "⟩", ">>_", "]_", "⟩_"})
+LEFT: Final = frozenset({"(", "[", "{", "<<", "⟨"})
+RIGHT: Final = frozenset({")", "]", "}", ">>", "⟩", ">>_", "]_", "⟩_"})
 _QUANTIFIERS: Final = frozenset({"\\A", "\\E", "∀", "∃"})
 
 
 class NotPlusCal(Exception):
-    """The text is not a PlusCal algorithm that this parser accepts. ``line`` is 0-based."""
+    """The algorithm has a mistake at ``span``."""
 
-    def __init__(self, message: str, line: int = 0) -> None:
+    def __init__(self, message: str, span: Span = NOWHERE, *hints: str) -> None:
         super().__init__(message)
-        self.line = line
+        self.span, self.hints = span, hints
 
 
 def parse(text: str) -> Algorithm:
@@ -47,9 +49,8 @@ class _Parser:
         self._tokens = found
         self._at = 0
         self._braces = False
-        self._procedure = "null"
         self._forget_labels()
-        self._jumps = False
+        self._jumps = self._has_defaults = False
         self._longer = {
             "if": self._if,
             "either": self._either,
@@ -75,14 +76,25 @@ class _Parser:
 
     def _error(self, message: str) -> NotPlusCal:
         """An error at the last token that was read."""
-        return NotPlusCal(message, self._tokens[self._at - 1].line if self._at else 0)
+        return NotPlusCal(message, self._origin(-1))
+
+    def _origin(self, ahead: int = 0) -> Span:
+        return self._tokens[min(self._at + ahead, len(self._tokens) - 1)].origin if self._tokens else NOWHERE
+
+    def _name(self) -> str:
+        name = self._take()
+        if not re.fullmatch(r"\w*[^\W\d]\w*", name):
+            raise self._error(f"expected a name, found {name}")
+        return name
 
     def _expect(self, *texts: str) -> None:
         for text in texts:
             if text == ";" and self._next() in _NEEDS_NO_SEMICOLON:
                 continue
-            if self._take() != text:
-                raise self._error(f"{text} is missing")
+            if (found := self._take()) != text:
+                if text == ";" and found in (":=", "≔"):
+                    raise self._error("a ; is missing before this assignment")
+                raise self._error(f"expected {text}, found {found}")
 
     def _skip(self, text: str) -> bool:
         """Skip the next token if it is ``text``.  Returns whether it was."""
@@ -103,7 +115,7 @@ class _Parser:
             ends = text in _ENDS_EXPRESSION and not (text.isalpha() and before in (".", "[", ","))
             if ends or (not depth and (text in (")", "}") or (text == "," and not bound))):
                 break
-            depth += (text in _LEFT) - (text in _RIGHT)
+            depth += (text in LEFT) - (text in RIGHT)
             if not depth:
                 bound = (bound or text in _QUANTIFIERS) and text != ":"
             before = text
@@ -125,13 +137,17 @@ class _Parser:
             self._expect(";")
         macros: dict[str, Macro] = {}
         while self._skip("macro"):
-            macro = self._take()
+            if (macro := self._name()) in macros:
+                raise self._error(f"there are two macros called {macro}")
             macros[macro] = self._macro()
         procedures, processes, body = [], [], []
         while self._skip("procedure"):
             procedures.append(self._unit_procedure())
-        while self._next() in ("fair", "process"):
+        while self._next() in ("fair", "process") and "process" in map(self._next, range(3)):
             processes.append(self._process())
+        fair = not processes and self._skip("fair")
+        if fair:
+            self._skip("+")
         if not processes:
             self._begin()
             body = self._statements()
@@ -147,6 +163,8 @@ class _Parser:
             processes=processes,
             body=body,
             jumps=self._jumps,
+            fair=fair,
+            has_defaults=self._has_defaults,
         )
 
     def _variables(self) -> list[Declaration]:
@@ -163,10 +181,11 @@ class _Parser:
         return found
 
     def _declaration(self) -> Declaration:
-        name = self._take()
+        origin, name = self._origin(), self._name()
         if self._next() in ("=", "\\in", "∈"):
-            return Declaration(name, self._sign(), self._expression())
-        return Declaration(name, "=", expression_of("defaultInitValue"))
+            return Declaration(name, self._sign(), self._expression(), origin)
+        self._has_defaults = True
+        return Declaration(name, "=", expression_of("defaultInitValue"), origin)
 
     def _sign(self) -> str:
         sign = self._take()
@@ -189,7 +208,8 @@ class _Parser:
 
     def _unit_procedure(self) -> Unit:
         self._forget_labels()
-        self._procedure = name = self._take()
+        origin = self._origin()
+        name = self._name()
         self._expect("(")
         parameters: list[Declaration] = []
         while not self._skip(")"):
@@ -197,7 +217,7 @@ class _Parser:
                 self._expect(",")
             parameters.append(self._declaration())
         unit = self._unit(name, parameters, "procedure")
-        self._procedure = "null"
+        unit.origin = origin
         return unit
 
     def _process(self) -> Unit:
@@ -206,11 +226,12 @@ class _Parser:
         if self._skip("fair"):
             fair = "sf" if self._skip("+") else "wf"
         self._expect("process", *(["("] if self._braces else []))
-        name, identity = self._take(), (self._sign(), self._expression())
+        origin, name = self._origin(), self._name()
+        identity = (self._sign(), self._expression())
         if self._braces:
             self._expect(")")
         unit = self._unit(name, [], "process")
-        unit.identity, unit.fair = identity, fair
+        unit.identity, unit.fair, unit.origin = identity, fair, origin
         return unit
 
     def _unit(self, name: str, parameters: list[Declaration], what: str) -> Unit:
@@ -245,22 +266,25 @@ class _Parser:
 
     def _labelled(self) -> Block:
         """A statement with an optional label, or several statements in braces."""
-        label = self._label()
+        label_origin, label = self._origin(), self._label()
+        origin = self._origin()
         if self._braces and self._skip("{"):
             found = self._statements()
             self._expect("}", ";")
         else:
             found = [self._statement()]
+            found[0].origin = origin
         if label:
             if found[0].label:
                 raise self._error("a statement has two labels")
-            found[0].label = label
+            found[0].label, found[0].label_origin = label, label_origin
         return found
 
     def _label(self) -> str:
         if self._next() in _NO_LABEL or self._next(1) != ":":
             return ""
-        label = self._take()
+        if (label := self._name()) in ("Done", "Error"):
+            raise self._error(f"the label {label} is reserved")
         self._expect(":")
         if self._skip("+"):
             self._plus.append(label)
@@ -283,7 +307,7 @@ class _Parser:
                 found = Statement("skip")
             case "return":
                 self._at += 1
-                found = Statement("return", [self._procedure])
+                found = Statement("return")
             case "goto":
                 self._at += 1
                 self._jumps = True
@@ -299,10 +323,11 @@ class _Parser:
     def _assignment(self) -> Statement:
         found = Statement("assignment")
         while True:
-            found.names.append(self._take())
+            origin = self._origin()
+            found.names.append(self._name())
             found.values.append(self._expression(empty=True))
             if self._take() not in (":=", "≔"):
-                raise self._error(":= is missing")
+                raise NotPlusCal("this is no statement", origin, "an assignment is written x := e")
             found.values.append(self._expression())
             if not (self._skip("||") or self._skip("‖")):
                 return found
@@ -323,10 +348,10 @@ class _Parser:
         if name not in self._called:
             self._called.append(name)
         if self._skip("return"):
-            found.kind, found.names = "callReturn", [name, self._procedure]
+            found.kind = "callReturn"
             self._expect(";")
         elif self._skip("goto"):
-            found.kind, found.names = "callGoto", [name, self._take()]
+            found.kind, found.names = "callGoto", [name, self._take().strip('"')]
             self._jumps = True
             self._expect(";")
         return found

@@ -7,8 +7,11 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from dataclasses import dataclass
 from typing import Final
+
+from tlaverify.language.syntax.ast import NOWHERE, Span
 
 _SYMBOLS: Final = (
     ">>_", "⟩_", "]_", "<<", ">>", "<>", "[]", "^+", "^*", "^#", "=>", "<=>", "~>", "-+->", "/\\", "\\/",
@@ -29,11 +32,15 @@ _INSIDE: Final = re.compile(r"\(\*|\*\)")
 
 @dataclass(slots=True, eq=False)
 class Token:
-    """A token (strings with their quotes), its current or new column, and its line, both from 0."""
+    """A token (strings with their quotes), its current or new column, and its line, both from 0.
+
+    origin  where the user wrote it; NOWHERE if the translation has added it.
+    """
 
     text: str
     column: int
     line: int = 0
+    origin: Span = NOWHERE
 
     @property
     def end(self) -> int:
@@ -43,11 +50,19 @@ class Token:
 
 def tokens(text: str) -> list[Token]:
     """The tokens of the text, up to the end of the enclosing comment."""
-    return [
-        Token(match[0], match.start(), number)
-        for number, line in enumerate(_without_comments(text.expandtabs()).split("\n"))
-        for match in _TOKEN.finditer(line)
-    ]
+    found, written = [], text.split("\n")
+    for number, line in enumerate(_without_comments(text.expandtabs()).split("\n")):
+        for match in _TOKEN.finditer(line):
+            start, end = (_source_column(written[number], column) for column in match.span())
+            found.append(Token(match[0], match.start(), number, Span(number + 1, start, number + 1, end)))
+    return found
+
+
+def _source_column(line: str, expanded: int) -> int:
+    """The column, from 1, of the character that is at offset ``expanded`` once tabs are expanded."""
+    if "\t" not in line:
+        return expanded + 1
+    return bisect_left(range(len(line)), expanded, key=lambda n: len(line[:n].expandtabs())) + 1
 
 
 def _without_comments(text: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
 
+from tlaverify.language.syntax.ast import NOWHERE, Span
 from tlaverify.language.syntax.pluscal.expressions import Expression
 
 
@@ -20,6 +21,7 @@ class Statement:
             a call: the procedure, and for ``call`` also the return label
     values  its expressions; for an assignment, the subscript and the value of each variable
     blocks  its nested statements: THEN and ELSE, the body, or the alternatives
+    origin  its first token; ``called_at`` is the macro call that it comes from, if any
     """
 
     kind: str
@@ -27,6 +29,9 @@ class Statement:
     values: list[Expression] = field(default_factory=list)
     blocks: list[Block] = field(default_factory=list)
     label: str = ""
+    origin: Span = NOWHERE
+    label_origin: Span = NOWHERE
+    called_at: Span = NOWHERE
 
 
 Block = list[Statement]
@@ -39,6 +44,7 @@ class Declaration:
     name: str
     sign: str
     value: Expression
+    origin: Span = NOWHERE
 
 
 @dataclass(slots=True, eq=False)
@@ -60,6 +66,12 @@ class Unit:
     plus: list[str]
     identity: tuple[str, Expression] | None = None
     fair: str = ""
+    origin: Span = NOWHERE
+
+    @property
+    def is_set(self) -> bool:
+        """Whether it is a set of processes."""
+        return self.identity is not None and self.identity[0] != "="
 
 
 @dataclass(slots=True, eq=False)
@@ -75,6 +87,8 @@ class Algorithm:
     """An algorithm; ``body`` is used only if there are no processes.
 
     jumps  whether the algorithm has a ``goto``, or a label written ``l:+`` or ``l:-``; these need ``pc``
+    fair   whether ``fair`` stands before the body, as in version 1.5
+    has_defaults  whether a variable is declared without a value
     """
 
     name: str
@@ -85,6 +99,24 @@ class Algorithm:
     processes: list[Unit]
     body: Block
     jumps: bool = False
+    fair: bool = False
+    has_defaults: bool = False
+
+    @property
+    def units(self) -> list[Unit]:
+        return [*self.procedures, *self.processes]
+
+    @property
+    def bodies(self) -> list[Block]:
+        return [*(unit.body for unit in self.units), self.body]
+
+
+def statements_in(*blocks: Block) -> Iterator[Statement]:
+    """The statements of the blocks at all depths, in the order of the text."""
+    for block in blocks:
+        for statement in block:
+            yield statement
+            yield from statements_in(*statement.blocks)
 
 
 def before_label(block: Block) -> int:

@@ -95,4 +95,4 @@ class GeneratedCode:
         if mark is None:
             return None, None if owner is None else self._places.of(None, owner)
         term, symbol = self._marks[int(mark[1])]
-        return term, None if symbol is None else self._places.of(term, symbol)
+        return term, None if symbol is None else self._places.origin(term, symbol)

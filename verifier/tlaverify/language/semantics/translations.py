@@ -1,0 +1,119 @@
+"""Compare a written PlusCal translation with its algorithm: is it stale, and what comes from where (ADR 063).
+
+The translator is imported only when it is needed, because most modules have no algorithm.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
+from weakref import WeakKeyDictionary
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.pluscal.locate import Located, algorithm_of, locate, written_translation
+from tlaverify.language.syntax.recover import parse_readable
+from tlaverify.language.syntax.source import Source
+
+if TYPE_CHECKING:
+    from tlaverify.language.syntax.pluscal.translate import Translation
+
+STALE: Final = "stale-translation"
+_WARNINGS: Final[WeakKeyDictionary[ModuleInfo, tuple[Diagnostic, ...]]] = WeakKeyDictionary()
+"""A run asks once for each model and each module that uses the algorithm."""
+
+
+@lru_cache(maxsize=256)
+def place_in_algorithm(place: Place, source: Source) -> Place:
+    """The origin of a place in the module's written translation; any other place stays as it is."""
+    located = locate(source.text) if place.path == source.path else None
+    if located is None or not located.begin < place.line < located.end:
+        return place
+    from tlaverify.language.syntax.pluscal.compare import counterpart
+
+    span = ast.Span(place.line, place.column, place.end_line, place.end_column)
+    with suppress(DiagnosticError):
+        written = written_translation(parse_readable(source), located)
+        if origin := counterpart(span, _translate_like(written, source, located).units, written):
+            return source.place(origin)
+    return place
+
+
+def point_into_algorithm(error: Diagnostic, source: Source) -> Diagnostic:
+    moved = (replace(a, place=place_in_algorithm(a.place, source)) for a in error.annotations)
+    return replace(error, annotations=tuple(moved))
+
+
+def translation_warnings(program: Program) -> Iterator[Diagnostic]:
+    """The warnings about the algorithms in all of the user's modules.  ``STALE`` ones must fail a check."""
+    for module in program.modules.values():
+        if not module.library:
+            if module not in _WARNINGS:
+                _WARNINGS[module] = check_translation(module.node, module.source)
+            yield from _WARNINGS[module]
+
+
+def check_translation(node: ast.Module, source: Source) -> tuple[Diagnostic, ...]:
+    """The warnings about the module's algorithm: with the code ``STALE`` if the translation differs."""
+    located = algorithm_of(node, source)
+    if located is None:
+        return ()
+    from tlaverify.language.syntax.pluscal.translate import translate
+
+    where = (Annotation(source.place(located.span)),)
+    if node.translated:
+        translation = translate(source, located)
+        renamed = Diagnostic("pluscal", "shared names were renamed", where, "note", notes=translation.renamed)
+        return (*translation.departures, renamed) if translation.renamed else translation.departures
+    written = written_translation(node, located)
+    if not written:
+        message = (
+            "this algorithm is not checked: the module has its own definitions, and no marked translation"
+        )
+        return (Diagnostic("pluscal", message, where, "warning"),)
+    try:
+        return _compare(written, source, located)
+    except DiagnosticError as error:
+        cause = error.diagnostics[0]
+        message = f"the PlusCal algorithm cannot be translated any more: {cause.message}"
+        return (replace(cause, code=STALE, message=message, severity="warning"),)
+
+
+def _translate_like(
+    written: Sequence[ast.Unit], source: Source, located: Located, keep_end: bool = False
+) -> Translation:
+    """Translate in the style of the written translation, which may be old or come from the flag -label."""
+    from tlaverify.language.syntax.pluscal.translate import translate
+
+    declared = {name.name for unit in written if isinstance(unit, ast.VariableDecl) for name in unit.names}
+    options = replace(located.options, add_labels=True, keep_pc="pc" in declared, keep_end=keep_end)
+    return translate(source, replace(located, options=options))
+
+
+def _compare(written: Sequence[ast.Unit], source: Source, located: Located) -> tuple[Diagnostic, ...]:
+    from tlaverify.language.syntax.pluscal.compare import differences
+
+    translation = _translate_like(written, source, located)
+    found = [d for d in differences(translation.units, written) if d.expected or located.end]
+    if found:  # old translators speak of termination even if it is impossible
+        older = differences(_translate_like(written, source, located, keep_end=True).units, written)
+        found = [d for d in found if any(d.name == other.name for other in older)]
+    if not found:
+        return translation.departures
+    names, first = [difference.name for difference in found], found[0]
+    places = [Annotation(source.place(first.expected or located.span), "the algorithm")]
+    if first.actual:
+        places.append(Annotation(source.place(first.actual), "the translation"))
+    notes = [f"they differ in {', '.join(names[:5])}" + (" and more" if names[5:] else "")]
+    notes += (f"line {d.annotations[0].place.line}: {d.message}" for d in translation.departures)
+    hints = [f"verify translate {source.path}"]
+    if names == ["Spec"]:
+        notes[0] += ", which states the fairness"
+        hints.append("if a flag of the translator gave the fairness, add the comment `PlusCal options (-wf)`")
+    message = "the translation is stale: it differs from the PlusCal algorithm"
+    return (Diagnostic(STALE, message, tuple(places), "warning", notes=tuple(notes), hints=tuple(hints)),)

@@ -1,0 +1,144 @@
+"""Find the algorithm, its options and its translation in the text of a file."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import Final
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.ast import Span
+from tlaverify.language.syntax.source import Source
+
+_ALGORITHM: Final = re.compile(r"--(fair\s+)?algorithm\b")
+_HEAD: Final = re.compile(
+    r"\s+\w+\s*(?:\{|\(\*|\\\*|\n|\b(?:variables?|define|macro|procedure|process|fair|begin)\b)"
+)
+"""What follows the word in an algorithm, but hardly in a sentence about one."""
+_BEGIN: Final = re.compile(r"^(?:[^\w\n]*|.*\*\)[ \t]*\\\*+ *)BEGIN +TRANSLATION", re.MULTILINE)
+_END: Final = re.compile(r"^[^\w\n]*END +TRANSLATION", re.MULTILINE)
+_OPTIONS: Final = re.compile(r"\bPlusCal\s+options\s*\(([^)]*)\)")
+_OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
+_INSIDE: Final = re.compile(r"\(\*|\*\)")
+
+
+@dataclass(frozen=True, slots=True)
+class PlusCalOptions:
+    """How an algorithm is translated.
+
+    fair        whether it is a ``--fair algorithm``.
+    fairness    wf, sf, wfNext, nof, or empty.
+    add_labels  whether missing labels are added; ``root`` is their prefix.
+    keep_pc     whether there is a ``pc`` even if no process needs it, as before version 1.5.
+    keep_end    the same for ``Terminating`` and ``Termination``.
+    """
+
+    fair: bool = False
+    fairness: str = ""
+    add_labels: bool = False
+    root: str = "Lbl_"
+    stutters_when_done: bool = True
+    keep_pc: bool = False
+    keep_end: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Located:
+    """An algorithm in a file.  Lines count from 1.
+
+    text         the file, with blanks up to the name of the algorithm.
+    span         the word ``--algorithm``.
+    begin, end   the lines with BEGIN TRANSLATION and END TRANSLATION; 0 if there is none.
+    comment_end  the line and the offset in it at which the comment around the algorithm ends.
+    """
+
+    text: str
+    span: Span
+    options: PlusCalOptions
+    begin: int
+    end: int
+    comment_end: tuple[int, int]
+
+
+def locate(text: str) -> Located | None:
+    """The first algorithm of the file; None if there is none."""
+    mentions = [m for m in _ALGORITHM.finditer(text) if not _in_line_comment(text, m.start())]
+    if not mentions:
+        return None
+    begin = _BEGIN.search(text)
+    likely = [m for m in mentions if _HEAD.match(text, m.end()) and _comment_end(text, m.start())]
+    if not likely and not begin:
+        return None
+    word, end = (likely or mentions)[0], begin and _END.search(text, begin.end())
+
+    def position(offset: int) -> tuple[int, int]:
+        return text.count("\n", 0, offset) + 1, offset - text.rfind("\n", 0, offset) - 1
+
+    (line, column), (end_line, end_column) = map(position, word.span())
+    return Located(
+        re.sub(r"\S", " ", text[: word.end()]) + text[word.end() :],
+        Span(line, column + 1, end_line, end_column + 1),
+        _read_options(text, fair=bool(word[1])),
+        begin=position(begin.end())[0] if begin else 0,
+        end=position(end.end())[0] if end else 0,
+        comment_end=position(_comment_end(text, word.start())),
+    )
+
+
+def _in_line_comment(text: str, offset: int) -> bool:
+    return text[text.rfind("\n", 0, offset) + 1 : offset].lstrip().startswith("\\*")
+
+
+def _comment_end(text: str, offset: int) -> int:
+    """The end of the outermost ``(* *)`` around the offset; 0 if there is none."""
+    at = depth = 0
+    while edge := (_INSIDE if depth else _OUTSIDE).search(text, at):
+        at = edge.end()
+        if at > offset and not depth:
+            break
+        depth += {"(*": 1, "*)": -1}.get(edge[0], 0)
+        if at > offset and not depth:
+            return at
+    return 0
+
+
+def _read_options(text: str, fair: bool) -> PlusCalOptions:
+    match = _OPTIONS.search(text)
+    words = [word.lstrip("-") for word in re.split(r"[\s,]+", match[1])] if match else []
+    values = dict(pairwise(words))
+    default = "wf" if "termination" in words else ""
+    is_old = re.fullmatch(r"1\.[0-4]", values.get("version", "")) is not None
+    return PlusCalOptions(
+        fair,
+        fairness=next((word for word in words if word in ("wf", "sf", "wfNext", "nof")), default),
+        add_labels="label" in words,
+        root=values.get("labelRoot", "Lbl_"),
+        stutters_when_done="noDoneDisjunct" not in words,
+        keep_pc=is_old,
+        keep_end=is_old,
+    )
+
+
+def algorithm_of(node: ast.Module, source: Source) -> Located | None:
+    """The algorithm of the file, if its translation belongs in this module."""
+    located = locate(source.text)
+    is_inside = located and node.span.line <= (located.begin or located.span.line) <= node.span.end_line
+    return located if is_inside else None
+
+
+def only_quotes(node: ast.Module) -> bool:
+    """Whether a module without a marked translation defines what a translation would."""
+    return any(isinstance(unit, ast.OpDef) and unit.name in ("Init", "Next") for unit in node.units)
+
+
+def written_translation(node: ast.Module, located: Located) -> list[ast.Unit]:
+    """The units between BEGIN TRANSLATION and END TRANSLATION."""
+    if not located.begin:
+        return []
+    for unit in node.units:
+        if isinstance(unit, ast.Module) and unit.span.line < located.begin < unit.span.end_line:
+            return written_translation(unit, located)
+    return [
+        unit for unit in node.units if located.begin < unit.span.line < (located.end or node.span.end_line)
+    ]

@@ -1,0 +1,128 @@
+"""Translate an algorithm to the text of TLA+, and to syntax trees that point into the algorithm."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, fields, replace
+from typing import Any, Final
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.pluscal.boxes import TextBox, above
+from tlaverify.language.syntax.pluscal.control import may_end, needs_pc, reentrant_tail_calls
+from tlaverify.language.syntax.pluscal.labels import add_labels
+from tlaverify.language.syntax.pluscal.locate import Located
+from tlaverify.language.syntax.pluscal.macros import expand_macros
+from tlaverify.language.syntax.pluscal.names import rename
+from tlaverify.language.syntax.pluscal.parse import NotPlusCal, parse
+from tlaverify.language.syntax.pluscal.specification import SpecificationWriter
+from tlaverify.language.syntax.pluscal.tree import Algorithm, statements_in
+from tlaverify.language.syntax.pluscal.validate import validate
+from tlaverify.language.syntax.source import Source
+
+_LABEL_HINTS: Final = (
+    "a step begins at the start, at a loop, at a second assignment to a variable, and after a jump or a call",
+    "with the comment `PlusCal options (-label)`, missing labels are added",
+)
+_DROPS_PC: Final = "pcal.trans leaves out the variable pc, although this reads it"
+_KEEPS_LABEL: Final = "pcal.trans renames the label after this call, but still jumps to its old name"
+_LOSES_PARAMETERS: Final = "pcal.trans does not restore the caller's parameters at this call before a return"
+
+
+@dataclass(frozen=True, slots=True)
+class Translation:
+    """The translation of an algorithm.
+
+    text        the lines between BEGIN TRANSLATION and END TRANSLATION.
+    units       the parsed text, with spans in the algorithm.
+    departures  a warning for each place that the official translator gets wrong.
+    renamed     a sentence for each name that had to change.
+    """
+
+    text: str
+    units: tuple[ast.Unit, ...]
+    departures: tuple[Diagnostic, ...]
+    renamed: tuple[str, ...]
+
+
+def translate(source: Source, located: Located) -> Translation:
+    """Translate the algorithm that ``locate`` has found in the source.  Raises DiagnosticError."""
+    try:
+        return _translate(source, located)
+    except NotPlusCal as problem:
+        place = source.place(problem.span if problem.span.line else located.span)
+        raise error_at("pluscal", str(problem), place, hints=problem.hints) from None
+    except RecursionError:
+        raise error_at("nesting", "the algorithm is nested too deeply", source.place(located.span)) from None
+
+
+def _translate(source: Source, located: Located) -> Translation:
+    algorithm, options = _read(located), located.options
+    returns = {s: s.names[1] for s in statements_in(*algorithm.bodies) if s.kind == "callGoto"}
+    renamed = tuple(
+        f"{old} of {unit or algorithm.name} is called {new}" for unit, old, new in rename(algorithm)
+    )
+    defects = [(s.origin, _KEEPS_LABEL) for s, label in returns.items() if s.names[1] != label]
+    defects += ((s.origin, _LOSES_PARAMETERS) for s in reentrant_tail_calls(algorithm))
+    with_pc = options.keep_pc or needs_pc(algorithm)
+    if not with_pc and (mention := _mention_of_pc(algorithm)):
+        with_pc = True
+        defects.append((mention, _DROPS_PC))
+    ends = with_pc and (options.keep_end or may_end(algorithm))
+    body = SpecificationWriter(algorithm, options, with_pc=with_pc, ends=ends).write()
+    box = above(*(f"\\* {sentence}" for sentence in renamed), body)
+    departures = tuple(
+        Diagnostic(
+            "pluscal",
+            message,
+            (Annotation(source.place(span)),),
+            "warning",
+            notes=("our translation follows the algorithm; TLC may differ on that of pcal.trans",),
+        )
+        for span, message in defects
+    )
+    module = above("---- MODULE Translation ----", box, "====").at(located.span)
+    return Translation(box.text + "\n", _parse_units(module, source), departures, renamed)
+
+
+def _read(located: Located) -> Algorithm:
+    algorithm = parse(located.text)
+    expand_macros(algorithm)
+    is_sequential = not algorithm.processes and not any(s.label for s in statements_in(*algorithm.bodies))
+    added = add_labels(algorithm, located.options.root)
+    validate(algorithm)
+    if added and not (is_sequential or located.options.add_labels):
+        raise NotPlusCal("this statement needs a label", added[0].label_origin, *_LABEL_HINTS)
+    return algorithm
+
+
+def _mention_of_pc(algorithm: Algorithm) -> ast.Span | None:
+    if any(declaration.name == "pc" for declaration in algorithm.variables):
+        return None
+    values = (algorithm.definitions, *(v for s in statements_in(*algorithm.bodies) for v in s.values))
+    return min((token.origin for value in values for token in value.named(["pc"])), default=None)
+
+
+def _parse_units(module: TextBox, source: Source) -> tuple[ast.Unit, ...]:
+    def move(annotation: Annotation) -> Annotation:
+        at = annotation.place
+        span = module.origin_of(ast.Span(at.line, at.column, at.end_line, at.end_column))
+        return replace(annotation, place=source.place(span))
+
+    try:
+        parsed = parse_module(Source(source.path, module.text))
+    except DiagnosticError as error:
+        moved = [replace(d, annotations=tuple(map(move, d.annotations))) for d in error.diagnostics]
+        raise DiagnosticError(moved) from None
+    return tuple(_move_spans(unit, module.origin_of) for unit in parsed.units)
+
+
+def _move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
+    if isinstance(part, ast.Span):
+        return move(part)
+    if isinstance(part, tuple):
+        return tuple(_move_spans(item, move) for item in part)
+    if isinstance(part, ast.Node):
+        return type(part)(**{f.name: _move_spans(getattr(part, f.name), move) for f in fields(part)})
+    return part
