@@ -103,7 +103,7 @@ def test_proofs_and_models_together(capsys):
     capsys.readouterr()
     for line in ("all --only proofs", "ClockProof!Step", "check Step ClockProof.tla", "check . -k Step"):
         assert verify(BAD, line) == 0
-        assert "Clock.cfg" not in capsys.readouterr().out
+        assert "Tiny" not in capsys.readouterr().out
 
 
 def test_every_report_has_the_violation(capsys):

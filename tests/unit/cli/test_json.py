@@ -43,10 +43,11 @@ RUNS = {
     "version": ("", 0),
     "new": ("Fresh", 0),
     "init": ("", 0),
+    "translate": ("Lock.tla", 12),
 }
 """Arguments for each command, and its exit code."""
 
-PROVING = [name for name in RUNS if name not in ("list", "show", "version", "new", "init")]
+PROVING = [name for name in RUNS if name not in ("list", "show", "version", "new", "init", "translate")]
 
 
 def commands() -> list[str]:
@@ -175,6 +176,8 @@ def test_a_violation_has_its_trace_as_itf(ask) -> None:
 @pytest.mark.parametrize("command", [name for name in RUNS if name not in ("version", "new", "init")])
 def test_what_an_error_in_the_input_leaves_unanswered_is_listed(ask, command) -> None:
     edit("Lock.tla", "Next ==", "Next == ==")
+    if command == "translate":  # it reads only algorithms
+        edit("Safety.tla", "EXTENDS", "(* --algorithm A { *) EXTENDS")
     named = ["TypeOK", "Mutex"] if command in ("infer", "inductive") else ["Safety.tla"]
     document = ask(command, "Lock.tla" if command in ("infer", "inductive") else "Safety.tla")
     assert document["exit"] in (4, 13) and document["diagnostics"] and unanswered(document) == named

@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Sequence
+from dataclasses import replace
 from glob import glob
 from pathlib import Path
 
 from tlaverify.check.session.find_modules import find_modules
 from tlaverify.check.session.folders import Folders, is_inside
 from tlaverify.check.session.selectors import IdSelector, PathSelector, parse_selector
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.models.states.tlc.find import (
+    configurations_in,
+    configurations_of,
+    is_guessed,
+    is_model,
+    module_of,
+)
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 
 def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Path]) -> dict[Path, Path]:
@@ -18,10 +27,6 @@ def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Pat
     skipped  the configurations, or folders with them, to leave out.
     """
     paths = [*map(Path, texts)] or folders.paths or (Path(),)
-    if not any(map(_may_have_configuration, paths)):
-        return {}  # the next import is slow
-    from tlaverify.models.states.tlc.find import configurations_in, configurations_of, is_model
-
     found: dict[Path, Path] = {}
     for path in paths:
         if path.is_dir():
@@ -55,6 +60,47 @@ def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Pa
     return found
 
 
+def named_modules(texts: Sequence[str], folders: Folders) -> list[str]:
+    """The module files and folders that the selectors name as a whole."""
+    found: list[str] = []
+    for text in texts:
+        if not is_configuration(text):
+            is_path = isinstance(parse_selector(text), PathSelector)
+            found += _expand(text) if is_path else _modules_named(text, texts, folders)
+    return found
+
+
+def pair_module(config: Path, texts: Sequence[str]) -> Path | None:
+    """The module of ``Spec.tla Other.cfg`` on a command line, unless that configuration has its own."""
+    modules = [Path(text) for text in texts if text.endswith(".tla")]
+    is_named = any(Path(path) == config for text in texts for path in _expand(text))
+    if len(modules) == 1 and is_named and is_guessed(config) and module_of(config, modules[0]) == modules[0]:
+        return modules[0]
+    return None
+
+
+def selected_records(
+    texts: Sequence[str], folders: Folders, skipped: Sequence[Path], flags: ModelRecord
+) -> dict[str, list[ModelRecord]]:
+    """Like ``selected_models``, with all that the command line says of each model.  Raises UsageProblem."""
+    if flags.config is not None:
+        modules = named_modules(texts, folders) or [text for text in texts if text.endswith(".tla")]
+        if texts and (len(texts) > 1 or len(modules) != 1 or Path(modules[0]).is_dir()):
+            raise UsageProblem(
+                "--config needs a single module", f"verify check Spec.tla --config {flags.config}"
+            )
+        return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
+    found = selected_models(texts, folders, skipped)
+    if flags != NO_OVERRIDES and len(texts) == 1 and texts[0].endswith(".tla") and not found[texts[0]]:
+        modules = _expand(texts[0])
+        if not configurations(modules, folders, ()):  # the flags alone describe the model
+            found[texts[0]] = [*map(Path, modules)]
+    return {
+        text: [replace(flags, config=config, module=pair_module(config, texts)) for config in own]
+        for text, own in found.items()
+    }
+
+
 def is_configuration(selector: str) -> bool:
     return selector.endswith(".cfg") and not Path(selector).is_dir()
 
@@ -71,18 +117,3 @@ def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[st
 def _expand(text: str) -> list[str]:
     """The path itself if it exists, or else the paths that match it as a pattern."""
     return [text] if Path(text).exists() else sorted(glob(text, recursive=True))  # noqa: PTH207 -- may be absolute
-
-
-def _may_have_configuration(path: Path) -> bool:
-    if not path.is_dir():
-        return any(path.parent.glob("*.cfg")) or any(path.parent.glob("*/*.cfg")) or _has_config_part(path)
-    for folder, folders, names in os.walk(path):
-        folders[:] = [name for name in folders if not name.startswith(".")]
-        if any(n.endswith(".cfg") or _has_config_part(Path(folder, n)) for n in names):
-            return True
-    return False
-
-
-def _has_config_part(file: Path) -> bool:
-    readable = file.suffix == ".tla" and file.is_file() and os.access(file, os.R_OK)
-    return readable and b"CONFIG" in file.read_bytes()

@@ -12,6 +12,7 @@ from tlaverify.api.job import Job, Module
 from tlaverify.check.session.caching import open_caches
 from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
 from tlaverify.search.inductive.table import CellStatus, InductionTable, Inductiveness, LiveCells
@@ -71,6 +72,7 @@ def inductive(
     specification: str = "",
     assume: Sequence[str] = (),
     configuration: Path | None = None,
+    overrides: ModelRecord = NO_OVERRIDES,
     max_states: int | None = None,
     cache: Path | None = None,
     proof_file: Path | None = None,
@@ -99,6 +101,7 @@ def inductive(
         assumed=tuple(assume),
         hints=(),
         configuration=configuration,
+        overrides=overrides,
         lemmas=formulas,
     )
     caches, problems = (job.caches(job.options), ()) if cache is None else open_caches(cache, job.options)
@@ -107,7 +110,7 @@ def inductive(
     )
 
     options = InductiveOptions(
-        roots=tuple(job.roots),
+        roots=question.roots(job.roots),
         max_states=max_states,
         proof_file=proof_file,
         status=job.report,

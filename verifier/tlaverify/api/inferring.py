@@ -12,6 +12,8 @@ from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
 from tlaverify.search.answers.subject import Question
@@ -41,6 +43,21 @@ class InferResult:
         return self.report is not None and self.report.conclusion is Conclusion.HOLDS
 
     @property
+    def expected(self) -> CheckAnswer | None:
+        """The answer to the check that the model must violate; None if the question has no such check."""
+        if self.report is None or self.question.properties or (model := self.report.subject.model) is None:
+            return None
+        return next((a for a in self.report.answers if a.selected and model.must_violate(a.check)), None)
+
+    @property
+    def fails_as_expected(self) -> bool:
+        """Whether that check is violated in the model itself, and not only for other constants."""
+        answer, model = self.expected, self.report.subject.model if self.report else None
+        if answer is None or model is None:
+            return False
+        return answer.finding.status is Status.VIOLATED and answer.finding.coverage.model == model.name
+
+    @property
     def interrupted(self) -> bool:
         return self.report is not None and self.report.interrupted
 
@@ -53,6 +70,7 @@ def infer(
     assume: Sequence[str] = (),
     hints: Sequence[str] = (),
     configuration: Path | None = None,
+    overrides: ModelRecord = NO_OVERRIDES,
     max_states: int | None = None,
     job: Job | None = None,
 ) -> InferResult:
@@ -71,6 +89,7 @@ def infer(
         assumed=tuple(assume),
         hints=tuple(hints),
         configuration=configuration,
+        overrides=overrides,
     )
     settings = InferOptions(
         tuple(job.roots),
@@ -89,6 +108,7 @@ def infer_question(
 ) -> InferResult:
     """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
     try:
+        settings = replace(settings, roots=question.roots(settings.roots))
         report = answer_question(question, prover, settings, listener, workspace)
     except DiagnosticError as error:
         return InferResult(question, None, tuple(error.diagnostics))

@@ -30,8 +30,10 @@ from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Statu
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.tlc.apply_record import apply_record
 from tlaverify.models.states.tlc.configured import instance_of
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
+from tlaverify.models.states.tlc.project import record_of
 from tlaverify.models.systems.read import Claim
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.inductive import read_invariant
@@ -182,7 +184,8 @@ def _configured_instances(system: TransitionSystem) -> Sequence[Instance]:
     found = next((c for c in configurations_of(file) if module_of(c, file) == file), None)
     if found is None:
         return ()
-    known = load_configuration(found)
+    configuration, place = load_configuration(found)
+    known = apply_record(configuration, record_of(found), system.module), place
     return (instance_of(system, *known, Reach(range(SIZES[0]), SIZES[0])).specified(),)
 
 

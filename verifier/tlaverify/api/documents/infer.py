@@ -10,7 +10,7 @@ from tlaverify.api.documents.models import configured_checks
 from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.models.modelcheck.results import ASSERTIONS, CheckKind, Status
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.search.answers.answer import Conclusion, InferReport
@@ -26,7 +26,17 @@ _EXITS: Final = {
 
 
 def infer_exit(result: InferResult) -> Exit:
-    return refusal_exit(result.diagnostics) if result.report is None else _EXITS[result.report.conclusion]
+    if result.report is None:
+        return refusal_exit(result.diagnostics)
+    code, expected = _EXITS[result.report.conclusion], result.expected
+    if expected is None or code in (Exit.INTERNAL, Exit.INTERRUPTED):
+        return code
+    if not result.fails_as_expected:
+        return Exit.FAILED if expected.holds or expected.finding.status is Status.TRUE_IN_ALL else code
+    others = [answer for answer in result.report.answers if answer.selected and answer is not expected]
+    if any(answer.status is Status.VIOLATED for answer in others):
+        return Exit.FAILED
+    return Exit.PROVED if all(a.holds or a.check == ASSERTIONS for a in others) else Exit.INCOMPLETE
 
 
 def infer_document(result: InferResult, written: str | None = None) -> Document:
@@ -85,7 +95,7 @@ def infer_command(question: Question, name: str = "") -> str:
         *(("hint", f) for f in question.hints),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-    return shlex.join(["verify", "infer", str(question.file), *words])
+    return shlex.join(["verify", "infer", str(question.file), *words, *question.overrides.flags()])
 
 
 def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
+from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.configurations import configurations
 from tlaverify.api.exploring import read_model
 from tlaverify.api.gate.settings import Gate, GateObserver
@@ -37,6 +38,7 @@ class ModelSelection:
 
     damaged     the changes for ledgers that cannot be read.
     unreadable  the errors of the configurations that cannot be read.
+    left_out    the configurations that belong to the selected paths, but are not checked.
     """
 
     files: dict[Path, Path] = field(default_factory=dict)
@@ -44,6 +46,7 @@ class ModelSelection:
     damaged: list[Change] = field(default_factory=list)
     unreadable: dict[Path, Diagnostic] = field(default_factory=dict)
     recorded: dict[Path, RecordedModel] = field(default_factory=dict)
+    left_out: list[Path] = field(default_factory=list)
 
     def __bool__(self) -> bool:
         return bool(self.files or self.listed or self.damaged)
@@ -80,7 +83,7 @@ class ModelSelection:
                 f"the model {name} cannot be read",
                 (problem.message,),
                 place,
-                hints=(SKIP,),
+                hints=(*problem.hints, SKIP),
             )
         for real, now in self.recorded.items():
             yield from compare_models(self.listed[real][1] if real in self.listed else None, now)
@@ -92,10 +95,16 @@ class ModelSelection:
     def summary(self) -> list[str]:
         """One line that counts the checks by their verdicts; none without models."""
         counts = Counter(o.verdict for model in self.recorded.values() for o in model.outcomes)
-        verdicts = (v for v in ("proved", "tested", "violated", "unfinished") if counts[v])
+        verdicts = (
+            v for v in ("proved", "tested", "violated as expected", "violated", "unfinished") if counts[v]
+        )
         parts = ", ".join(f"{counts[v]} {v}{' in all states' if v == 'tested' else ''}" for v in verdicts)
         head = f"{plural(len(self.recorded), 'model')}, {plural(counts.total(), 'check')}"
-        return [f"{head}: {parts}"] if counts else []
+        models = (recorded.model for recorded in self.recorded.values())
+        notes = selection_notes(self.left_out, [(m.file, m.guessed) for m in models if m.guessed])
+        sentences = [f"{head}: {parts}"] if counts else []
+        sentences += (note.message for note in notes)
+        return ["; ".join(sentences)] if sentences else []
 
     def warnings(self) -> list[Diagnostic]:
         return [warning for recorded in self.recorded.values() for warning in recorded.model.warnings]
@@ -132,6 +141,7 @@ def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
             selection.listed[real] = file, ledger
             if real.is_file() and not is_inside(real, gate.skip_models):
                 selection.files.setdefault(real, real)
+    selection.left_out = left_out_models(texts, gate.folders, selection.files)
     return selection
 
 
@@ -150,5 +160,5 @@ def check_models(
             continue
         with observer.watch_model(file) as progress:
             outcomes = model.outcomes(theorems, gate.max_states, progress)
-        observer.warn(model.warnings)
         selection.recorded[real] = record_model(model, outcomes, gate.ledger_folder)
+        observer.warn(model.warnings)

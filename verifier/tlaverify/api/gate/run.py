@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from tlaverify.api.accounting import unchecked_arguments
 from tlaverify.api.checking import cached_workers, check_project, load_caches
 from tlaverify.api.gate.models import ModelSelection, check_models, select_models
 from tlaverify.api.gate.settings import Gate, GateObserver
@@ -109,6 +110,13 @@ def run_gate(
             check_models(models, project, run, gate, observer)
     except KeyboardInterrupt:
         run = replace(run, interrupted=True)
+    if not (run.interrupted or models.unreadable or models.gone):
+        used = [*map(str, models.files), *(f for one in models.recorded.values() for f in one.model.files)]
+        used += (str(one.module) for one in listed if one.module)
+        unchecked = dict(unchecked_arguments(texts, project, used))
+        observer.warn(unchecked.values())
+        project = replace(project, unmatched=(*project.unmatched, *unchecked))
+        run = replace(run, diagnostics=(*run.diagnostics, *unchecked.values()))
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
     return GateRun(gate.ledger_folder, listed, project, run, missing, models=models)

@@ -16,7 +16,7 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run, TheoremRun
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
@@ -26,6 +26,7 @@ from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, Exp
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
+    ASSERTIONS,
     ASSUMPTIONS,
     DEADLOCK,
     EVALUATION,
@@ -35,7 +36,8 @@ from tlaverify.models.modelcheck.results import (
     Status,
 )
 from tlaverify.models.modelcheck.warnings import question_warnings
-from tlaverify.models.states.tlc.find import module_for
+from tlaverify.models.states.tlc.find import is_guessed, module_for
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.read import implication, read_claim, read_system
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
@@ -77,12 +79,14 @@ class CheckOutcome:
     finding   what the states have shown.
     stating   a proved theorem that states the check, if possible one that covers the model; else None.
     proof     what that theorem is worth for the model.
+    must_fail  whether the model's record expects a violation.
     """
 
     check: Check
     finding: Finding
     stating: SpecTheorem | None = None
     proof: Proof | None = None
+    must_fail: bool = False
 
     @property
     def decision(self) -> Decision:
@@ -103,8 +107,15 @@ class CheckOutcome:
 
     @property
     def verdict(self) -> str:
-        """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``."""
+        """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``.
+
+        A check that must fail is ``violated as expected``.  If it holds, the expectation is ``violated``.
+        """
         decision = self.decision
+        if self.must_fail and decision.passed:
+            return "violated"
+        if self.must_fail and decision.status is Status.VIOLATED and not decision.contradictory:
+            return "violated as expected"
         if decision.passed:
             return "proved" if decision.covered else "tested"
         return "violated" if decision.status is Status.VIOLATED else "unfinished"
@@ -114,12 +125,21 @@ class ConfiguredModel:
     """The model of the TLC configuration in ``file``.  The constructor raises DiagnosticError.
 
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
+    guessed  the module's file, if that is a guess; else None.
     """
 
     def __init__(
-        self, workspace: Workspace, file: Path, roots: Sequence[Path], resources: Resources = ONE_PROCESS
+        self,
+        workspace: Workspace,
+        file: Path,
+        roots: Sequence[Path],
+        resources: Resources = ONE_PROCESS,
+        *,
+        overrides: ModelRecord = NO_OVERRIDES,
     ) -> None:
-        model = find_model(workspace, file if file.suffix == ".tla" else module_for(file), roots, file)
+        module = overrides.module or module_for(file)
+        self.guessed: Final = module if overrides.module is None and is_guessed(file) else None
+        model = find_model(workspace, module, roots, file, overrides)
         assert model is not None
         self._resources: Final = resources
         self.file: Final = file
@@ -128,6 +148,8 @@ class ConfiguredModel:
         checks = model.checks(self.system)
         # Without any check, nothing would say whether the exploration has finished.
         self.checks: Final = (checks or (EVALUATION,)) if self.system.variables else (*checks, ASSUMPTIONS)
+        if (expected := model.record.expect_violation) and not any(map(model.must_violate, self.checks)):
+            raise error_at("configuration", f"this model has no check {expected} to violate", model.place)
 
     @property
     def is_opened(self) -> bool:
@@ -222,7 +244,10 @@ class ConfiguredModel:
         """
         exploration, proofs = self._exploration, self._proofs(theorems)
         exploration.listener = ExplorationListener(status=status)
-        exploration.finish(max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=True)
+        ends_early = not self.model.record.expect_violation or len(self.model.record.selected) == 1
+        exploration.finish(
+            max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=ends_early
+        )
         return self._outcomes(proofs)
 
     def outcomes_so_far(self) -> list[CheckOutcome]:
@@ -233,7 +258,12 @@ class ConfiguredModel:
         exploration = self._exploration
         checks = dict.fromkeys((*self.checks, *exploration.problems()))
         findings = {check: exploration.finding(check) for check in checks} | exploration.problems()
-        return [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
+        outcomes = [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
+        outcomes = [replace(o, must_fail=self.model.must_violate(o.check)) for o in outcomes]
+        if any(o.verdict == "violated as expected" for o in outcomes) and not self.model.record.properties:
+            # The violation has ended the exploration, and nobody has asked for the remaining assertions.
+            return [o for o in outcomes if (o.check, o.verdict) != (ASSERTIONS, "unfinished")]
+        return outcomes
 
 
 @lru_cache(maxsize=_MAX_CACHED)

@@ -16,8 +16,10 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, conjunction, ref
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.scope import Defined
+from tlaverify.language.semantics.translations import STALE, translation_warnings
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.results import ASSUMPTIONS
+from tlaverify.models.states.tlc.project import record_of
 
 _ASSUME: Final = "ASSUME "
 _LIMITS: Final = {
@@ -63,6 +65,7 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         )
     definitions = definition_records(module, model.model.program)
     settings = [SettingLine("SPECIFICATION", digest(model.system.specification)), *_settings(model)]
+    settings += _record_settings(model, folder)
     assumptions = assumption_records(module, model.model.program)
     settings += (SettingLine(f"{_ASSUME}{a.assumption}", a.statement) for a in assumptions)
     ledger = ModelLedger(
@@ -81,6 +84,22 @@ def model_assumptions(ledger: ModelLedger) -> list[tuple[str, str]]:
     """The name and the digest of each assumption that the model's ledger lists."""
     stated = (s for s in ledger.settings if s.setting.startswith(_ASSUME))
     return [(s.setting.removeprefix(_ASSUME), s.value) for s in stated]
+
+
+def _record_settings(model: ConfiguredModel, folder: Path) -> Iterator[SettingLine]:
+    """The parts of the model's record that show neither in its constants nor in its checks."""
+    record = model.model.record
+    if record.module is not None and record_of(model.file).module is not None:
+        yield SettingLine("MODULE", relative_path(record.module, folder))
+    for name, folders in (("INCLUDE", record.include), ("DATA", record.data)):
+        if folders:
+            yield SettingLine(name, ", ".join(relative_path(one, folder) for one in folders))
+    yield from (SettingLine(f"ENVIRONMENT {name}", value) for name, value in record.environment)
+    if record.expect_violation:
+        yield SettingLine("EXPECTED VIOLATION", record.expect_violation)
+    for warning in translation_warnings(model.model.program):
+        if warning.code == STALE:
+            yield SettingLine(f"EDITED TRANSLATION {Path(warning.annotations[0].place.path).stem}", "allowed")
 
 
 def _settings(model: ConfiguredModel) -> Iterator[SettingLine]:
@@ -115,7 +134,7 @@ def compare_models(old: ModelLedger | None, now: RecordedModel) -> Iterator[Chan
         yield Change("ledger-model", name, f"the model {name} is new", (), place, hints=(ACCEPT,))
         return
     changed = changed_definitions(old, new)
-    found: list[str] = []
+    found = [] if old.module == new.module else [f"its module is {new.module}, was {old.module}"]
     before, after = ({s.setting: s.value for s in ledger.settings} for ledger in (old, new))
     for setting in (s for s in before | after if before.get(s) != after.get(s)):
         if setting not in before:

@@ -141,6 +141,9 @@ def violation_diagnostic(
     known    whether the check held before.
     """
     check, finding = outcome.check, outcome.finding
+    if outcome.must_fail and outcome.decision.passed:
+        message = f"{finding.coverage.model} must violate `{check.name}`, but does not"
+        return Diagnostic("violated", message, hints=("if it should pass now, remove expect_violation",))
     now = "now " if known else ""
     if (violation := finding.violation) is None:
         places = () if finding.place is None else (Annotation(finding.place),)

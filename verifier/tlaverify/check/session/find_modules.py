@@ -15,6 +15,7 @@ from tlaverify.check.session.selectors import IdSelector, LineSelector, PathSele
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.models.states.tlc.project import include_folders
 
 
 @dataclass
@@ -79,7 +80,7 @@ class _Finder:
         key = _real(path)
         file = self._by_path.get(key)
         if file is None:
-            file = self._by_path[key] = ModuleFile(path, roots=list(self._folders.roots))
+            file = self._by_path[key] = ModuleFile(path, roots=[*self._folders.roots, *include_folders(path)])
             self.found.files.append(file)
         if root not in file.roots:
             file.roots.append(root)

@@ -21,6 +21,7 @@ from tlaverify.check.session.selectors import (
     parse_selector,
     select,
 )
+from tlaverify.check.session.translations import judge_staleness
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -261,7 +262,9 @@ class _Opener:
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
-        self.diagnostics.extend(d for d in dict.fromkeys(diagnostics) if d not in self.diagnostics)
+        self.diagnostics.extend(
+            d for d in dict.fromkeys(map(judge_staleness, diagnostics)) if d not in self.diagnostics
+        )
 
     def _read(self, file: ModuleFile) -> SelectedModule:
         unread = SelectedModule(file.path, file.path.stem)

@@ -14,6 +14,7 @@ from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import source_of
+from tlaverify.models.states.tlc.project import include_folders
 from tlaverify.obligations.outline import StepOutline, outline_of_text
 
 
@@ -66,8 +67,13 @@ class Workspace:
         """The current state of the module in ``path``, with everything that it EXTENDS and INSTANCEs.
 
         Errors are in the snapshot's ``diagnostics``.
-        roots  the folders that are searched for other modules, after the module's own folder.
+        roots  the folders that are searched for other modules, after the module's own folder.  Those that
+               the settings give to the models in that folder come last.
         """
+        try:
+            roots = (*roots, *(folder for folder in include_folders(path) if folder not in roots))
+        except DiagnosticError as error:
+            return Snapshot(path, refused=error.diagnostics)
         key = _real(path), tuple(roots)
         snapshot = take_snapshot(path, roots, self._loaded, Files(self._texts), self._last.get(key))
         if snapshot.program is not None:

@@ -13,6 +13,8 @@ from typing import Any
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.models.states.tlc.project import KEYS, settings_above
 
 __all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_settings"]
 
@@ -150,6 +152,9 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
     if not isinstance(table, Mapping):
         raise UsageProblem(f"{file}: tool.tlaverify is not a table", code="configuration")
     values = {key.replace("-", "_"): value for key, value in table.items()}
+    if any(key in values for key in KEYS):
+        _check_models(file)
+        values = {key: value for key, value in values.items() if key not in KEYS}
     for key in _PATH_LISTS:
         if key in values:
             values[key] = _inside(file, key, values[key])
@@ -157,6 +162,16 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
         if key in values:
             values[key] = _inside(file, key, [values[key]])[0]
     return _apply(settings, values, lambda key: f"{file.name}: {key}", "configuration")
+
+
+def _check_models(file: Path) -> None:
+    """Report mistakes in the settings of models at once.  Each model reads them when it is loaded."""
+    try:
+        next(settings_above(file)).require_files()
+    except DiagnosticError as error:
+        problem = UsageProblem(str(error))
+        problem.diagnostics = error.diagnostics
+        raise problem from None
 
 
 def _inside(file: Path, key: str, value: object) -> list[str]:
@@ -194,7 +209,7 @@ def _apply(
         if convert is None:
             raise UsageProblem(
                 f"{named(key)}: there is no such setting",
-                f"settings: {', '.join(sorted(_CONVERT))}",
+                f"settings: {', '.join(sorted([*_CONVERT, *KEYS]))}",
                 code=code,
             )
         try:

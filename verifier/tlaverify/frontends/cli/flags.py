@@ -5,13 +5,14 @@ from __future__ import annotations
 import inspect
 import typing
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.reply import asked_for
 from tlaverify.frontends.cli.signals import listen
+from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
     import typer
@@ -132,8 +133,49 @@ class ConfirmFlags(ProofFlags):
     ] = None
 
 
+@dataclass(frozen=True)
+class ModelFlags:
+    """The flags that describe a TLC model.  They override the settings, which override the configuration."""
+
+    config: Annotated[
+        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
+    ] = None
+    constants: Annotated[
+        list[str] | None,
+        typer.Option("--set", metavar="NAME=VALUE", help="Give a constant this value; may be repeated."),
+    ] = None
+    no_deadlock: Annotated[
+        bool, typer.Option("--no-deadlock", help="Do not check for deadlock, like TLC's -deadlock.")
+    ] = False
+    expect_violation: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help="Pass only if this property, or `deadlock`, is violated."),
+    ] = None
+    env: Annotated[
+        list[str] | None, typer.Option(metavar="NAME=VALUE", help="A variable for IOEnv; may be repeated.")
+    ] = None
+    data: Annotated[
+        list[Path] | None,
+        typer.Option(metavar="DIR", help="Let the specification read files here; may be repeated."),
+    ] = None
+
+    def record(self) -> ModelRecord:
+        """What the flags say of the model.  Raises UsageProblem."""
+        variables = [entry.partition("=") for entry in self.env or ()]
+        if not all(name and sign for name, sign, _ in variables):
+            raise UsageProblem("--env takes NAME=VALUE")
+        return ModelRecord(
+            self.config,
+            deadlock=False if self.no_deadlock else None,
+            constants=tuple(self.constants or ()),
+            environment=tuple((name, value) for name, _, value in variables),
+            data=tuple(folder.resolve() for folder in self.data or ()),
+            expect_violation=self.expect_violation or "",
+        )
+
+
 @dataclass(frozen=True, slots=True)
-class RunFlags(ConfirmFlags):
+class RunFlags(ModelFlags, ConfirmFlags):
     """The flags of commands that run proofs and report the results."""
 
     reports: Annotated[
@@ -167,6 +209,19 @@ class RunFlags(ConfirmFlags):
     verbose: Annotated[
         bool, typer.Option("--verbose", "-v", help="Print how often each action of a model was taken.")
     ] = False
+    properties: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--property",
+            "-p",
+            "--invariant",
+            metavar="NAME",
+            help="Check only this in a model; may be repeated.",
+        ),
+    ] = None
+
+    def record(self) -> ModelRecord:
+        return replace(ModelFlags.record(self), properties=tuple(self.properties or ()))
 
     def settings(self) -> dict[str, Any]:
         return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}

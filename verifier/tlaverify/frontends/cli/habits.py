@@ -1,4 +1,4 @@
-"""Suggest a valid command line for one that is incomplete or has the flags of tlapm.
+"""Suggest a valid command line for one that is incomplete or has the flags of tlapm or TLC.
 
 Before and after::
 
@@ -13,11 +13,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-_WITH_VALUE: Final = {"--threads": "--jobs", "-j": "--jobs", "--stretch": "--budget", "-I": "-I"}
-"""Flags of tlapm that take a value, and the corresponding flags of this program."""
+_WITH_VALUE: Final = {
+    "--threads": "--jobs", "-j": "--jobs", "--stretch": "--budget", "-I": "-I",
+    "-config": "--config", "--config": "--config", "-workers": "--jobs",
+}  # fmt: skip
+"""Flags of tlapm and TLC that take a value, and the corresponding flags of this program."""
 
 _ALONE: Final = {
-    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache",
+    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache", "-deadlock": "--no-deadlock",
 }  # fmt: skip
 
 _NEEDLESS: Final = {
@@ -42,7 +45,7 @@ class _Line:
     def text(self) -> str:
         chosen = [f"{f}:{n}" for f in self.files for n in self.lines] or self.files
         command = "check" if self.lines else self.command
-        return shlex.join(["verify", command, *chosen, *dict.fromkeys(self.flags)])
+        return shlex.join(["verify", command, *chosen, *self.flags])
 
 
 def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:
@@ -62,6 +65,10 @@ def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:
 
 
 def _take(line: _Line, words: list[str]) -> None:
+    if not words[0].startswith("-"):
+        is_value = "=" in words[0] and bool(line.flags)
+        (line.flags if is_value else line.files).append(words.pop(0))
+        return
     word, given, value = words.pop(0).partition("=")
     if given:
         words.insert(0, value)
@@ -77,14 +84,13 @@ def _take(line: _Line, words: list[str]) -> None:
         del words[0]
         line.translated = True
     elif word in _ALONE:
-        line.flags.append(_ALONE[word])
+        if _ALONE[word] not in line.flags:
+            line.flags.append(_ALONE[word])
         line.translated |= _ALONE[word] != word
     elif word in _LISTS:
         line.command, line.translated = "list", True
     elif word in _NEEDLESS:
         del words[: _NEEDLESS[word]]
         line.translated = True
-    elif word.startswith("-"):
-        line.flags.append(word if not given else f"{word}={words.pop(0)}")
     else:
-        line.files.append(word)
+        line.flags.append(word if not given else f"{word}={words.pop(0)}")

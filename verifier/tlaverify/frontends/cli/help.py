@@ -31,6 +31,7 @@ COMMANDS: Final = {
         "report": "Write a report of the last run",
     },
     "Integrate": {
+        "translate": "Translate PlusCal algorithms to TLA+",
         "lsp": "Run the language server for editors",
         "mcp": "Run the MCP server for coding assistants",
         "schema": "Print the schema of the JSON output",
@@ -39,6 +40,7 @@ COMMANDS: Final = {
 }
 
 _OPTIONS: Final = {
+    "Model options": ("config", "constants", "no_deadlock", "properties", "expect_violation", "env", "data"),
     "Output options": ("quiet", "verbose", "json", "output_format", "reports", "no_color"),
     "Solver options": (
         "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "confirm_tlapm",

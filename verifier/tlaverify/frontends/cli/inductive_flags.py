@@ -6,17 +6,17 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.frontends.cli.flags import ProofFlags
+from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags
 
 if TYPE_CHECKING:
     import typer
 
 
 @dataclass(frozen=True, slots=True)
-class InductiveFlags(ProofFlags):
+class InductiveFlags(ModelFlags, ProofFlags):
     """The flags of ``verify inductive``."""
 
-    UNLISTED = ("keywords", "fail_fast")
+    UNLISTED = ("keywords", "fail_fast", "expect_violation")
 
     invariant: Annotated[
         list[str] | None,
@@ -38,9 +38,6 @@ class InductiveFlags(ProofFlags):
     ] = None
     spec: Annotated[
         str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: detected).")
-    ] = None
-    config: Annotated[
-        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
     ] = None
     assume: Annotated[
         list[str] | None,

@@ -20,7 +20,7 @@ from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.reports import write_text
-from tlaverify.frontends.cli.signals import final_exit, reporting, stopped_by_limits
+from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
@@ -36,6 +36,8 @@ _REPORTS: Final = (".html", ".json")
 
 def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     """Answer the question of the command line. Raises UsageProblem."""
+    if flags.expect_violation:
+        raise UsageProblem("--expect-violation is about reachable states", "use it with verify check")
     settings = read_settings(flags.settings())
     file, target = _checked_files(selectors, flags, settings)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
@@ -46,7 +48,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
         on_progress=lambda line: console.status(line, live_lines(cells)),
     )
     try:
-        with stopped_by_limits(), usage_problems():
+        with usage_problems():
             result = inductive(
                 file,
                 flags.invariant or (),
@@ -54,6 +56,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
                 specification=flags.spec or "",
                 assume=flags.assume or (),
                 configuration=flags.config,
+                overrides=flags.record(),
                 max_states=flags.max_states,
                 cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
                 proof_file=target,

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.frontends.cli.infer_flags import InferFlags
-from tlaverify.frontends.cli.signals import reporting, stopped_by_limits
+from tlaverify.frontends.cli.signals import reporting
 from tlaverify.frontends.cli.traces import check_module_file
 
 
@@ -27,6 +27,8 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
         raise UsageProblem("--max-states must be at least 1")
     if flags.write is not None and not flags.write.is_dir() and not is_generated_file(flags.write):
         check_module_file(flags.write, "--write")
+    if flags.expect_violation and flags.property:
+        raise UsageProblem("--expect-violation selects its property", "leave out --property")
     if flags.partial and flags.write is None:
         raise UsageProblem("--partial needs --write", "verify infer specs/Lock.tla --write --partial")
     check_module_file(flags.tla, "--tla")
@@ -40,12 +42,11 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
         hint = "--write without a value writes a module beside each model"
         raise UsageProblem(f"--write {folder}: proofs are not written into another folder", hint)
     several = len(paths) > 1 or paths[0].suffix != ".tla"
-    with stopped_by_limits():
-        if several:
-            from tlaverify.frontends.cli.infer_models import answer_models
+    if several:
+        from tlaverify.frontends.cli.infer_models import answer_models
 
-            results = answer_models(paths, flags, settings, console)
-        else:
-            results = [answer_model(paths[0], flags, settings, console)]
+        results = answer_models(paths, flags, settings, console)
+    else:
+        results = [answer_model(paths[0], flags, settings, console)]
     with reporting():
         return print_document(results, several, settings, console)

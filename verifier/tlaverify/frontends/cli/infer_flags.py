@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.frontends.cli.flags import ProofFlags
+from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags
 
 if TYPE_CHECKING:
     import typer
 
 
 @dataclass(frozen=True, slots=True)
-class InferFlags(ProofFlags):
+class InferFlags(ModelFlags, ProofFlags):
     """The flags of ``verify infer``."""
 
     UNLISTED = ("keywords", "fail_fast")
@@ -34,9 +34,6 @@ class InferFlags(ProofFlags):
     ] = None
     types: Annotated[
         str | None, typer.Option("--types", metavar="NAME", help="The type invariant (default: detected).")
-    ] = None
-    config: Annotated[
-        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
     ] = None
     assume: Annotated[
         list[str] | None,

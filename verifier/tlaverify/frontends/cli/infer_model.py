@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
+from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
 from tlaverify.api.inferring import infer_question
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
@@ -59,6 +60,7 @@ def question_of(file: Path, flags: InferFlags) -> Question:
         assumed=tuple(flags.assume or ()),
         hints=tuple(flags.hint or ()),
         configuration=flags.config,
+        overrides=flags.record(),
     )
 
 
@@ -91,6 +93,12 @@ def answer_model(
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
             printer.conclude(report, alone)
+            if (model := report.subject.model) is not None and flags.config is None:
+                others = left_out_models([str(file)], settings.folders, [Path(model.place.path)])
+                console.lines([note.message for note in selection_notes(others, ())])
+            if result.expected is not None:
+                outcome = "does" if result.fails_as_expected else "no violation was found in it"
+                console.text(f"the model must violate `{result.expected.check.name}`, and {outcome}")
             if settings.output_format == "json":
                 reply(infer_document(result))  # it stays, even if a file cannot be written
             _write_trace(report, flags, console)

@@ -19,15 +19,24 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import IO, Any
 
+from tlaverify.api.accounting import selection_notes
+from tlaverify.api.configurations import pair_module
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import internal_error
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_flags import InferFlags
 from tlaverify.frontends.cli.infer_model import ModelResult, answer_model, failed_model
-from tlaverify.frontends.cli.signals import listen, one_command, reporting, stopped_by_limits
+from tlaverify.frontends.cli.signals import listen, one_command, reporting
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.models.states.tlc.find import configurations_in, configurations_of, module_for, module_of
+from tlaverify.models.states.tlc.find import (
+    configurations_in,
+    configurations_of,
+    is_guessed,
+    module_for,
+    module_of,
+)
+from tlaverify.models.states.tlc.project import record_of, settings_above
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +67,12 @@ def answer_models(
     for flag in ("config", "itf", "tla", "reports"):
         if getattr(flags, flag):
             raise UsageProblem(f"--{flag.removesuffix('s')} needs a single model", "name one .tla file")
-    models = list(dict.fromkeys(model for path in paths for model in _models(path)))
+    paired = {path: pair_module(path, [*map(str, paths)]) for path in paths if path.suffix == ".cfg"}
+    found = (model for path in paths for model in _models(path, paired.get(path)))
+    models = [
+        (file, config) for file, config in dict.fromkeys(found) if config or file not in paired.values()
+    ]
+    guessed = [(c, file) for file, c in models if c and is_guessed(c) and not paired.get(c) and file.exists()]
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]
     jobs = min(settings.jobs or os.cpu_count() or 1, len(tasks))
@@ -77,6 +91,7 @@ def answer_models(
     results += (_failure(task, Exit.INTERRUPTED, "interrupted") for task in tasks[len(results) :])
     with reporting():
         console.lines(_summary(tasks, results))
+        console.lines([note.message for note in selection_notes((), guessed)])
     return results
 
 
@@ -86,12 +101,12 @@ def _heading(task: _Task, first: bool) -> list[str]:
     return [f"== {task.title}"] if first else ["", f"== {task.title}"]
 
 
-def _models(path: Path) -> Iterator[tuple[Path, Path | None]]:
+def _models(path: Path, module: Path | None) -> Iterator[tuple[Path, Path | None]]:
     """The module and the configuration of each model.  A file without a configuration counts as one."""
     if path.is_dir():
         yield from ((module_for(c), c) for c in configurations_in(path))
     elif path.suffix == ".cfg" and path.is_file():
-        yield module_for(path), path
+        yield module or module_for(path), path
     elif path.suffix == ".tla":
         configurations: list[Path | None] = [*configurations_of(path)] or [None]
         yield from ((module_of(c, path) if c else path, c) for c in configurations)
@@ -178,8 +193,10 @@ def _in_parallel(tasks: Sequence[_Task], jobs: int, cluster: str) -> Iterator[tu
 
 def _with_files(task: _Task) -> _Task:
     """The task with the modules that it may read: those beside its own, and those in the roots."""
-    folders = (task.file.parent, *task.settings.folders.roots)
+    config = task.flags.config or task.file
+    folders = (task.file.parent, *record_of(config).include, *task.settings.folders.roots)
     paths = [*(p for folder in folders for p in folder.glob("*.tla")), *filter(None, [task.flags.config])]
+    paths += (settings.file for settings in settings_above(config))
     return replace(task, files={Path(os.path.abspath(p)): p.read_bytes() for p in paths})  # noqa: PTH100
 
 
@@ -225,13 +242,7 @@ def serve() -> None:
 
     more_recursion()
     with ExitStack() as stack:
-        for context in (
-            redirect_stdout(text),
-            redirect_stderr(text),
-            one_command(),
-            stopped_by_limits(),
-            rarely_collected(),
-        ):
+        for context in (redirect_stdout(text), redirect_stderr(text), one_command(), rarely_collected()):
             stack.enter_context(context)
         if task.files is not None:
             task = _unpack_task(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))

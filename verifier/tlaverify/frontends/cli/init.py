@@ -70,7 +70,9 @@ def command(
         ("pre-commit install", "turns the hook on, once in each clone"),
     ]
     settings = read_settings({}, {}, top)
-    if models := len(configurations([str(top)], settings.folders, settings.skip_models)):
+    found = configurations([str(top)], settings.folders, settings.skip_models)
+    console.lines(_propose_models(top, [*found.values()], files[0]))
+    if models := len(found):
         steps[:1] = [
             ("verify infer . --write", f"writes a proof beside each TLC model ({models} found); optional"),
             ("verify ledger update", "records the models and the proofs; commit what it writes"),
@@ -83,6 +85,22 @@ def command(
         following = (*(Suggestion(f"{line}: {why}", line) for line, why in steps), *map(Suggestion, edits))
         reply(Document("init", Exit.PROVED, {"files": files}, (), following))
     return 0
+
+
+def _propose_models(top: Path, configurations: list[Path], settings: dict[str, str]) -> list[str]:
+    """Add the proposed models to the file of settings, if it is new.  Returns the lines to print."""
+    from tlaverify.api.propose_models import propose_models
+
+    name, tables = settings["path"], propose_models(top, configurations)
+    if not tables:
+        return []
+    if settings["action"] == "written":
+        with (top / name).open("a", encoding="utf-8") as file:
+            file.write(tables)
+        return ["", f"review the [[models]] in {name}, and remove the # before each guess that is right"]
+    if name == "pyproject.toml":
+        tables = tables.replace("[[models]]", "[[tool.tlaverify.models]]")
+    return ["", f"proposed for {name}:", *(f"    {line}".rstrip() for line in tables.splitlines())]
 
 
 def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:

@@ -35,6 +35,7 @@ from tlaverify.frontends.cli import (
     schema,
     show,
     stability,
+    translate,
     watch,
 )
 from tlaverify.frontends.cli import version as versions
@@ -71,6 +72,7 @@ _command("check")(
         "A module, a .cfg file, a folder, MODULE!THEOREM[!<1>2], FILE:LINE, or a pattern with *.",
     )
 )
+_command("translate")(translate.command)
 _command("list")(list.command)
 _command("show")(show.command)
 _command("explain")(explain.command)

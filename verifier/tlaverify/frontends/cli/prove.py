@@ -9,8 +9,9 @@ from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
 
+from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
 from tlaverify.api.checking import cached_workers, check_project, load_caches
-from tlaverify.api.configurations import is_configuration, selected_models
+from tlaverify.api.configurations import is_configuration, selected_records
 from tlaverify.api.documents.project import goals, selected_ids
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.audit.dependencies import DependencyGraph
@@ -33,6 +34,7 @@ from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.failures import failure
@@ -114,10 +116,13 @@ def prove(
     )
     with reporting():
         run = replace(run, interrupted=run.interrupted or models.interrupted or stop_requested())
+        notes = _account_for_files(
+            texts, project, [] if run.stopped else files, models, settings, console=console
+        )
         code = _exit_code(run, project, models, settings.strict)
         transcript = replace(
             transcript_of(run, project, settings, code),
-            diagnostics=(*run.diagnostics, *models.diagnostics),
+            diagnostics=(*run.diagnostics, *models.diagnostics, *notes),
             advice=tuple(hints),
             models=tuple(models.tables),
         )
@@ -134,24 +139,45 @@ def prove(
 
 def _select(
     texts: Sequence[str], flags: Flags, settings: Settings, only: str | None
-) -> tuple[list[str] | None, list[Path], tuple[str, ...], set[str]]:
+) -> tuple[list[str] | None, list[ModelRecord], tuple[str, ...], set[str]]:
     """The selectors of proofs (None for no proofs), the configurations, and the selectors of nothing.
 
     The fourth part has the selectors that select a model.
     """
     modules = [text for text in texts if not is_configuration(text)]
-    proofs = None if only == "models" or (texts and not modules) else modules
+    given = flags.record() if isinstance(flags, RunFlags) else NO_OVERRIDES
+    proofs = None if only == "models" or ((texts or given.config) and not modules) else modules
+    asked = texts if flags.keywords is None or given.config else [*filter(is_configuration, texts)]
+    found = {}
+    if only != "proofs" and (asked or given.config or flags.keywords is None):
+        found = selected_records(asked, settings.folders, settings.skip_models, given)
+    files = {os.path.realpath(str(record.config)): record for own in found.values() for record in own}
+    if given != NO_OVERRIDES and not files:
+        raise UsageProblem("the flags are about a TLC model, but none is selected")
     if only == "proofs":
         return proofs, [], tuple(filter(is_configuration, texts)), set()
-    asked = texts if flags.keywords is None else [*filter(is_configuration, texts)]
-    found = (
-        selected_models(asked, settings.folders, settings.skip_models)
-        if asked or flags.keywords is None
-        else {}
-    )
-    files = {os.path.realpath(file): file for own in found.values() for file in own}
     unmatched = tuple(text for text in texts if proofs is None and not found.get(text))
     return proofs, [*files.values()], unmatched, {text for text, own in found.items() if own}
+
+
+def _account_for_files(
+    texts: Sequence[str],
+    project: Project,
+    records: Sequence[ModelRecord],
+    models: CheckedModels,
+    settings: Settings,
+    *,
+    console: Console,
+) -> list[Diagnostic]:
+    """Add an error to ``models`` for each argument that was not checked.  Returns the summary's notes."""
+    all_read = all(table.rows for table in models.tables)  # the modules of an unread model are unknown
+    for _, problem in unchecked_arguments(texts, project, models.files) if all_read else ():
+        models.diagnostics.append(replace(problem, severity="note") if project.partial else problem)
+        console.diagnostics(models.diagnostics[-1:])
+        if not project.partial:  # -k and ids are meant to filter files out
+            models.codes.append(Exit.NOTHING)
+    selected = [record.config for record in records if record.config]
+    return selection_notes(left_out_models(texts, settings.folders, selected), models.guessed)
 
 
 def _accept_selectors(project: Project, with_models: set[str]) -> Project:
@@ -195,7 +221,11 @@ def _verdicts(caches: Caches | None) -> Verdicts:
 
 
 def _with_selection_errors(
-    project: Project, keywords: str | None, only: str | None, files: Sequence[Path], unmatched: Sequence[str]
+    project: Project,
+    keywords: str | None,
+    only: str | None,
+    files: Sequence[ModelRecord],
+    unmatched: Sequence[str],
 ) -> Project:
     """Add an error if there is nothing to check, so that such a report does not look like a success."""
     kind = "no proof" if only == "proofs" else "no TLC model"
@@ -343,8 +373,9 @@ def _conclude(
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))
+    notes = [d.message for d in transcript.diagnostics if d.code == "model-selection"]
     if not run.results and not transcript.models:
-        console.conclude(["nothing was checked"])
+        console.conclude(["nothing was checked", *notes])
         console.lines(hints)
         return
     if not settings.quiet:
@@ -359,4 +390,4 @@ def _conclude(
     console.lines(() if settings.quiet else tested_lines(transcript))
     for failed in not_proved(transcript):
         console.text(failed.text(console.width, console.colour))
-    console.conclude(result_lines(transcript))
+    console.conclude([*result_lines(transcript), *(["; ".join(notes)] if notes else [])])

@@ -8,10 +8,11 @@ to stop is also remembered.  ``check_stop`` raises it again, and ``final_exit`` 
 from __future__ import annotations
 
 import _thread
+import os
 import signal
 import sys
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from types import FrameType
@@ -61,6 +62,7 @@ def listen(time_limit: float | None = None) -> None:
     if threading.current_thread() is not threading.main_thread():
         return
     requests, report_ignored = _Running.requests, sys.unraisablehook
+    requests.undo.enter_context(_stopped_by_limits())
 
     def on_signal(_number: int, _frame: FrameType | None) -> None:
         own, requests.own_signal = requests.own_signal, False
@@ -96,7 +98,11 @@ def _interrupt_after(seconds: float, requests: _Requests, is_limit: bool) -> Non
         else:
             _thread.interrupt_main()
 
-    timer = threading.Timer(seconds, interrupt)
+    _call_after(seconds, interrupt, requests)
+
+
+def _call_after(seconds: float, action: Callable[[], None], requests: _Requests) -> None:
+    timer = threading.Timer(seconds, action)
     timer.daemon = True
     timer.start()
     requests.undo.callback(timer.join)
@@ -125,7 +131,7 @@ def forget_stop() -> None:
 
 @contextmanager
 def reporting() -> Iterator[None]:
-    """Keep the time limit from cutting off the results that are printed or written inside the ``with``."""
+    """Keep the time limit and SIGTERM from cutting off the results that are written inside the ``with``."""
     requests = _Running.requests
     before, requests.postponed = requests.postponed, True
     try:
@@ -146,14 +152,21 @@ def final_exit(code: int, known: Iterable[Exit] = ()) -> Exit:
 
 
 @contextmanager
-def stopped_by_limits() -> Iterator[None]:
+def _stopped_by_limits() -> Iterator[None]:
     """Treat signals that limit the run time like Ctrl-C, so that the results found so far are printed."""
-    main = threading.current_thread() is threading.main_thread()
-    signals = [getattr(signal, name) for name in ("SIGTERM", "SIGXCPU") if main and hasattr(signal, name)]
+    process = os.getpid()
+    signals = [getattr(signal, name) for name in ("SIGTERM", "SIGXCPU") if hasattr(signal, name)]
 
     def stop(number: int, _frame: FrameType | None) -> None:
+        if os.getpid() != process:  # a forked worker has nothing to report
+            signal.signal(number, signal.SIG_DFL)
+            signal.raise_signal(number)
+        requests = _Running.requests
+        requests.interrupted = True
+        if requests.postponed:  # results are being printed
+            _call_after(_RETRY_SECONDS, lambda: os.kill(process, number), requests)
+            return
         signal.signal(number, signal.SIG_IGN)  # the kernel repeats SIGXCPU every second
-        _Running.requests.interrupted = True
         raise KeyboardInterrupt
 
     before = [signal.signal(s, stop) for s in signals]

@@ -107,6 +107,10 @@ def _wanted_schema(arguments: Sequence[str]) -> str | None:
     if "--json" in words or formats[-1:] == ["json"]:
         return name or "error"
     with suppress(UsageProblem):
-        if not formats and command not in ("new", "init") and read_settings({}).output_format == "json":
+        if (
+            not formats
+            and command not in ("new", "init", "translate")
+            and read_settings({}).output_format == "json"
+        ):
             return name
     return None

@@ -19,7 +19,7 @@ def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
     No proofs are searched for. The exit code is 0 only if every proof passes, and every check of every model
     holds in all states or is covered by a theorem. `verify Spec.tla` means `verify check Spec.tla`.
     """
-    if not selectors and flags.keywords is None:
+    if not selectors and flags.keywords is None and flags.config is None:
         raise UsageProblem("nothing is selected", "name a file, a folder or a theorem, or run `verify all`")
     return _check(selectors, flags, with_cited=False)
 

@@ -41,6 +41,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
+from tlaverify.models.states.tlc.record import DEADLOCK_NAME, NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.read import in_module, read_system, system_of, with_replacements
 from tlaverify.models.systems.system import TransitionSystem
@@ -158,11 +159,17 @@ class TlcModel:
 
     program  the configuration's module, which is the specification's or extends it, with all that it uses.
     place    the configuration's file.
+    record   what the settings and the flags say.  ``configuration`` includes it.
     """
 
     program: Program
     configuration: Configuration
     place: Place
+    record: ModelRecord = NO_OVERRIDES
+
+    def must_violate(self, check: Check) -> bool:
+        """Whether the model fails unless the check is violated."""
+        return self.record.expect_violation == (DEADLOCK_NAME if check == DEADLOCK else check.name)
 
     @property
     def module(self) -> ModuleInfo:
@@ -220,7 +227,7 @@ class TlcModel:
         asserts = any(name_in_tlc(symbol) == ("TLC", "Assert") for symbol in used)
         if deadlock:
             named.append(DEADLOCK)
-        if asserts:
+        if asserts or self.must_violate(ASSERTIONS):
             named.append(ASSERTIONS)
         return tuple(named)
 
@@ -306,7 +313,12 @@ class TlcModel:
         """The identifiers in the order in which TLC reads them.  It orders fields and strings in this way."""
         others = (m for m in self.program.modules.values() if m is not self.module)
         for module in (self.module, *sorted(others, key=lambda m: m.library)):
-            yield from (word for word in _WORD.findall(blank(module.source).text) if word[0] != '"')
+            source = module.source
+            if module.node.translated:
+                from tlaverify.language.syntax.pluscal.insert import translated_source
+
+                source = translated_source(source)
+            yield from (word for word in _WORD.findall(blank(source).text) if word[0] != '"')
 
     def _require_no_merged_comparison(self) -> None:
         """Refuse to replace ``<`` or ``>`` alone, which are one operator here.  Raises DiagnosticError."""

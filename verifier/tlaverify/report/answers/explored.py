@@ -18,6 +18,7 @@ from tlaverify.search.answers.answer import CheckAnswer
 _EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
     "proved": "holds",
     "tested": "holds",
+    "violated as expected": "holds",
     "violated": "violated",
     "unfinished": "open",
 }
@@ -42,11 +43,14 @@ def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRo
         status, text = Status.PROVED, f"proved by {outcome.theorem.id}; {text}"
     elif outcome.obstacle and outcome.verdict != "tested":
         text += f"; {outcome.obstacle}"
+    expected = outcome.verdict == "violated as expected"
+    if outcome.must_fail:
+        text += ", as expected" if expected else "; but a violation is expected"
     return CheckRow(
         check.name,
         status=status.value,
         summary=text,
         effect=_EFFECTS[outcome.verdict],
         place=finding.place or system.place,
-        trace="" if finding.violation is None else "\n".join(violation_lines(answer, width)),
+        trace="" if finding.violation is None or expected else "\n".join(violation_lines(answer, width)),
     )

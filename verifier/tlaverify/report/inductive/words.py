@@ -186,7 +186,16 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         *(("assume", formula) for formula in question.assumed),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
-    return shlex.join(["verify", "infer" if infer else "inductive", str(question.file), *words, *more])
+    return shlex.join(
+        [
+            "verify",
+            "infer" if infer else "inductive",
+            str(question.file),
+            *words,
+            *question.overrides.flags(),
+            *more,
+        ]
+    )
 
 
 def cell_headline(cell: Cell) -> str:

@@ -10,8 +10,9 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tlaverify.check.session.find_model import find_model
+from tlaverify.check.session.find_model import find_model, find_record
 from tlaverify.check.session.snapshot import warnings_of
+from tlaverify.check.session.translations import judge_staleness, require_current_translations
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
@@ -26,6 +27,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
@@ -42,6 +44,7 @@ class Question:
     assumed, hints  formulas in the module's scope.
     configuration  the TLC configuration; None for the one beside the module, if there is one.
     lemmas         formulas in the module's scope that ``verify inductive`` adds to the properties.
+    overrides      what the user changes in the model, on top of the project's settings.
     """
 
     file: Path
@@ -52,6 +55,11 @@ class Question:
     hints: tuple[str, ...] = ()
     configuration: Path | None = None
     lemmas: tuple[str, ...] = ()
+    overrides: ModelRecord = NO_OVERRIDES
+
+    def roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
+        """The include folders of the model, and then the given ones.  Raises DiagnosticError."""
+        return (*find_record(self.file, self.configuration, self.overrides).include, *given)
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,12 +105,17 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
     if snapshot.program is None:
         raise DiagnosticError(snapshot.diagnostics)
     own = snapshot.program
+    require_current_translations(own)
     try:
-        model = find_model(workspace, question.file, roots, question.configuration)
+        model = find_model(workspace, question.file, roots, question.configuration, question.overrides)
         if model is not None:
             model.checks(model.examples(model.system()))
     except DiagnosticError as error:
-        if question.configuration is not None or not question.properties:
+        if (
+            question.configuration is not None
+            or question.overrides != NO_OVERRIDES
+            or not question.properties
+        ):
             raise
         cause = error.diagnostics[0]
         where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
@@ -289,7 +302,7 @@ def _warnings(program: Program) -> list[Diagnostic]:
     """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
     modules = (m for m in program.modules.values() if not m.library)
     found = dict.fromkeys(d for m in modules for d in warnings_of(Program({m.name: m}, m)))
-    return sorted(found, key=lambda d: d.code != "stale-translation")
+    return sorted(map(judge_staleness, found), key=lambda d: d.code != "stale-translation")
 
 
 def _refused(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:

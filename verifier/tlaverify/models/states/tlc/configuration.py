@@ -8,11 +8,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import field
+from pathlib import Path
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.evaluate.values import Model, Value, boolean
 
 _TOKEN: Final = re.compile(
@@ -51,6 +53,7 @@ _LIST_SECTIONS: Final = {
     "POSTCONDITIONS": "postconditions",
     "_POSSIBLE": "possible",
 }
+KEYWORDS: Final = (*_SINGLE_NAME_SECTIONS, *_LIST_SECTIONS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +67,8 @@ class Configuration:
     names     the strings and model values in it, in the order of the text.
     others    the names in the other sections, by section.
     lines     the line on which each constant gets its value, for messages.
+    places    where each name of the other sections stands, for messages.
+    environment, data_folders  those of the model's record (``ModelRecord``).
     """
 
     values: Mapping[str, Value] = field(default_factory=dict)
@@ -72,6 +77,9 @@ class Configuration:
     names: tuple[str, ...] = ()
     others: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     lines: Mapping[str, int] = field(default_factory=dict)
+    places: Mapping[str, Place] = field(default_factory=dict)
+    environment: Mapping[str, str] = field(default_factory=dict)
+    data_folders: tuple[Path, ...] = ()
 
     def named(self, section: str) -> tuple[str, ...]:
         """The names listed in a section such as ``invariants``."""
@@ -81,6 +89,19 @@ class Configuration:
 def read_configuration(text: str, path: str) -> Configuration:
     """Read the text of a ``.cfg`` file.  Raises DiagnosticError if it has a syntax error."""
     return _Reader(text, path).read()
+
+
+def read_constant(entry: str) -> Configuration:
+    """Read ``N = 3`` or ``Op <- Other``, which does not come from a file.  Raises DiagnosticError."""
+    problem = "expected one name with its value"
+    try:
+        read = read_configuration(f"CONSTANT {entry}", "")
+        if len(read.lines) == 1 and not read.others and not read.cases:
+            return read
+    except DiagnosticError as error:
+        problem = str(error)
+    hint = """write it as in a .cfg file: N=3, 'Node={a, b}', 'Mode="fast"' or 'Op<-Other'"""
+    raise DiagnosticError([Diagnostic("usage", f"cannot set {entry}: {problem}", hints=(hint,))])
 
 
 class _Token(NamedTuple):
@@ -98,6 +119,7 @@ class _Reader:
         self._cases: dict[str, list[tuple[tuple[Value, ...], Value]]] = {}
         self._others: dict[str, list[str]] = {}
         self._starts: dict[str, int] = {}
+        self._places: dict[str, Place] = {}
         self._names: dict[str, None] = {}
 
     def _scanned(self) -> Iterator[_Token]:
@@ -135,16 +157,28 @@ class _Reader:
             raise self._refuse(f"expected a name, found {self._peek() or 'the end'}")
         return self._next()
 
+    def _listed_name(self) -> str:
+        name = self._name()
+        self._places.setdefault(name, self._place(self._tokens[self._at - 1].start))
+        return name
+
+    def _refuse_keyword(self, token: _Token) -> DiagnosticError:
+        message = f"expected a keyword such as CONSTANTS, found {token.text}"
+        hints = did_you_mean(token.text, KEYWORDS)
+        return error_at("configuration", message, self._place(token.start), hints=hints)
+
     def _refuse(self, message: str) -> DiagnosticError:
         at_end = self._at >= len(self._tokens)
         return self._refused(message, len(self._text) if at_end else self._tokens[self._at].start)
 
     def _refused(self, message: str, start: int) -> DiagnosticError:
+        return error_at("configuration", message, self._place(start))
+
+    def _place(self, start: int) -> Place:
         line = self._text.count("\n", 0, start) + 1
         column = start - (self._text.rfind("\n", 0, start) + 1) + 1
         width = next((len(t.text) for t in getattr(self, "_tokens", ()) if t.start == start), 1)
-        place = Place(self._path, line, column, line, column + width)
-        return error_at("configuration", message, place)
+        return Place(self._path, line, column, line, column + width)
 
     def read(self) -> Configuration:
         while keyword := self._peek():
@@ -153,7 +187,7 @@ class _Reader:
             elif keyword in _LIST_SECTIONS:
                 self._several(_LIST_SECTIONS[self._next()])
             else:
-                raise self._refuse(f"expected a keyword such as CONSTANTS, found {keyword}")
+                raise self._refuse_keyword(self._tokens[self._at])
         for name, other in self._replaced.items():
             inside = name[: name.rfind("!") + 1]
             if inside + other in self._replaced:  # TLC refuses this, too
@@ -165,6 +199,7 @@ class _Reader:
             self._replaced,
             cases={n: tuple(c) for n, c in self._cases.items()},
             names=tuple(self._names),
+            places=self._places,
             others={s: tuple(names) for s, names in self._others.items()},
             lines={name: self._text.count("\n", 0, start) + 1 for name, start in self._starts.items()},
         )
@@ -173,7 +208,7 @@ class _Reader:
         if section in self._others:
             self._at -= 1
             raise self._refuse(f"{keyword} occurs twice")
-        name = self._next("TRUE", "FALSE") if section == "check_deadlock" else self._name()
+        name = self._next("TRUE", "FALSE") if section == "check_deadlock" else self._listed_name()
         self._others[section] = [name]
 
     def _several(self, section: str) -> None:
@@ -184,11 +219,13 @@ class _Reader:
             if section == "constants":
                 self._constant()
             else:
-                found.append(self._name())
+                found.append(self._listed_name())
 
     def _constant(self) -> None:
         start = self._tokens[self._at].start
         name = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
+        if self._peek() not in ("=", "<-", "(") and did_you_mean(name, KEYWORDS):
+            raise self._refuse_keyword(self._tokens[self._at - 1])
         if self._peek() == "!":
             raise self._refuse("a definition of one INSTANCE cannot be replaced; write Op <- [Module]Other")
         arguments = self._arguments() if self._peek() == "(" else ()

@@ -15,6 +15,7 @@ from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
+from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Declared, Defined, Interpreted
 from tlaverify.models.evaluate.reach import Reach
@@ -93,12 +94,15 @@ def instance_of(
     constants.update((s, v) for v, s in atoms.items())
     missing = [s.name for s in module.constants if s not in constants and s not in replaced]
     if missing:
-        raise reader.refuse(f"the constant {missing[0]} has no value")
+        unknown = (n for n in configuration.values if module.scope.lookup(n) is None)
+        typo = next((n for n in unknown if did_you_mean(n, missing[:1])), "")
+        raise reader.refuse(f"the constant {missing[0]} has no value", typo, did_you_mean(typo, missing[:1]))
     instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
     deadlock = boolean(configuration.named("check_deadlock") != ("FALSE",))
     instance.run.config = {"mode": "bfs", "deadlock": deadlock, "worker": 1}
     folders = [Path(module.path).parent, Path(place.path).parent]
-    instance.run.files = DataFiles(folders, folders, dict(os.environ))
+    environment = {**os.environ, **configuration.environment}
+    instance.run.files = DataFiles(folders, [*folders, *configuration.data_folders], environment)
     return instance
 
 
@@ -191,11 +195,11 @@ class _Names:
     def __init__(self, module: ModuleInfo, place: Place, lines: Mapping[str, int]) -> None:
         self._module, self._place, self._lines = module, place, lines
 
-    def refuse(self, message: str, name: str = "") -> DiagnosticError:
+    def refuse(self, message: str, name: str = "", hints: tuple[str, ...] = ()) -> DiagnosticError:
         """The error to raise; ``name`` is the constant that it is about."""
         line = self._lines.get(name)
         place = self._place if line is None else replace(self._place, line=line, end_line=line)
-        return error_at("configuration", message, place)
+        return error_at("configuration", message, place, hints=hints)
 
     def require_one_meaning(self, configuration: Configuration) -> None:
         """Refuse two lines that give a symbol different meanings, such as ``Op <- A`` and ``Op <- [M]B``."""
@@ -208,7 +212,7 @@ class _Names:
 
     def same(self, symbol: Symbol, other: str) -> Definition:
         """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
-        new = self.definition(other)
+        new = self.definition(other, symbol.name)
         self._require_no_substitution(symbol, new)
         if other in self._lines and new.symbol != symbol:
             new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
@@ -264,7 +268,7 @@ class _Names:
             return [builtin(own, *(builtin("TRUE") for _ in range(entry.arity))).op]
         if own in OPERATORS:
             return [_built_in(own)]
-        raise self.refuse(f"the module has no {name}", name)
+        raise self.refuse(f"the module has no {name}", name, did_you_mean(name, self._module.exports))
 
     def _with_copies(self, module: str, name: str) -> list[Symbol]:
         """The definition ``name`` of the module, and the copies that INSTANCEs have made of it."""
@@ -291,7 +295,8 @@ class _Names:
             return []
         raise self.refuse(f"module {module} has no definition {own} of its own", name)
 
-    def definition(self, name: str) -> Definition:
+    def definition(self, name: str, user: str = "") -> Definition:
+        """``user`` is the constant that the definition replaces, if any."""
         entry = self._module.scope.lookup(name)
         if isinstance(entry, Defined):
             return entry.definition
@@ -301,7 +306,9 @@ class _Names:
             return Definition(symbol, params, builtin(entry.name, *map(ref, params)), (True,) * entry.arity)
         if isinstance(entry, Declared) and not entry.symbol.arity:
             return Definition(entry.symbol, (), ref(entry.symbol))
-        raise self.refuse(f"the module defines no {name}")
+        if name in ("TRUE", "FALSE", "BOOLEAN", "STRING"):
+            return Definition(Symbol(name, Kind.DEFINED), (), builtin(name))
+        raise self.refuse(f"the module defines no {name}", user, did_you_mean(name, self._module.exports))
 
 
 def _built_in(name: str) -> Symbol:

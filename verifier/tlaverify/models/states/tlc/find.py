@@ -2,16 +2,25 @@
 
 from __future__ import annotations
 
+import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from functools import cache
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
-from tlaverify.models.states.tlc.configuration import Configuration, read_configuration
+from tlaverify.models.states.tlc.project import declared_configurations, project_folder, record_of
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.tlc.configuration import Configuration
 
 _EXTENDS: Final = re.compile(r"^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)", re.MULTILINE)
+_INSTANCE: Final = re.compile(r"\bINSTANCE\s+(\w+)")
+_DEFINED: Final = re.compile(r"\b(\w+)\s*(?:\([^()]*\)\s*)?(?:==|≜)")
+_MAX_FOLDERS: Final = 5000
+"""A search for related files ends here, because the working directory may be a whole disk."""
 _COMMENT: Final = re.compile(r"\\\*[^\n]*|\(\*.*?\*\)", re.DOTALL)
 _INI: Final = re.compile(r"(\s*#.*\n)*\s*\[")
 _SPECIFIES: Final = re.compile(r"\b(SPECIFICATION|INIT|INVARIANTS?|PROPERTY|PROPERTIES)\s+\w")
@@ -23,7 +32,7 @@ TOOLBOX_NAME: Final = re.compile(r"\b[a-z_]+_\d{13,}\b")
 
 def toolbox_specification(module: Path) -> str | None:
     """The user's specification, if the TLA+ Toolbox has generated this module for a model of it."""
-    text = _COMMENT.sub(" ", _text(module)) if module.is_file() else ""
+    text = _code(module)
     is_generated = TOOLBOX_NAME.search(text) and "VARIABLE" not in text
     found = _EXTENDS.search(text) if is_generated else None
     names = (name.strip() for name in found[1].split(",")) if found else ()
@@ -35,8 +44,17 @@ def configurations_of(file: Path) -> Iterator[Path]:
 
     For ``Queue.tla`` they are ``Queue.cfg``; the file itself if it has a CONFIG part; ``MCQueue.cfg`` and
     other configurations whose module extends Queue; and those that ``module_for`` assigns to Queue or to a
-    module that extends it, such as ``Queue_small.cfg`` and ``models/Queue.cfg``.
+    module that extends it, such as ``Queue_small.cfg`` and ``models/Queue.cfg``.  If the settings name
+    the module of a configuration, they decide.
     """
+    declared = declared_configurations(file, "module")
+    for config in {c.resolve(): c for c in (*_configurations_near(file), *declared)}.values():
+        module = record_of(config).module
+        if module is None or module.resolve() == file.resolve() or _extends_file(module, file):
+            yield config
+
+
+def _configurations_near(file: Path) -> Iterator[Path]:
     own = file.with_suffix(".cfg")
     if own.is_file():
         yield own
@@ -50,6 +68,69 @@ def configurations_of(file: Path) -> Iterator[Path]:
     modules = {c: m for c in rest if (m := module_for(c)).parent == file.parent and is_model(c)}
     yield from (c for c, module in modules.items() if module == file)
     yield from (c for c, m in modules.items() if m != file and m.is_file() and _extends(m, file.stem))
+
+
+def configurations_using(files: Sequence[Path]) -> Iterator[Path]:
+    """The configurations anywhere in the project that may depend on one of these modules."""
+    wanted = {file.resolve() for file in files}
+
+    @cache
+    def mentions_one(folder: Path) -> bool:
+        """A quick test, which rules out most folders."""
+        texts = (m.read_bytes() for m in folder.glob("*.tla") if m.is_file() and os.access(m, os.R_OK))
+        return any(os.fsencode(file.stem) in text for text in texts for file in wanted)
+
+    def may_depend(config: Path) -> bool:
+        if not (module := module_for(config)).is_file():
+            return any(file.parent in config.parents or config.stem.startswith(file.stem) for file in wanted)
+        used = _used_modules(module) if mentions_one(module.parent) else ()
+        return any(_may_be(one, file) for one in used for file in wanted)
+
+    for top in dict.fromkeys(map(project_folder, files)):
+        yield from (c for c in files_below(top, (".cfg",)) if may_depend(c) and is_model(c))
+
+
+def files_below(top: Path, endings: tuple[str, ...]) -> Iterator[Path]:
+    """The files whose names have one of the endings, the nearest first.  Hidden folders are skipped."""
+    folders = [str(top)]
+    for folder in folders:  # grows during the iteration
+        _, inner, names = next(os.walk(folder), ("", [], []))
+        yield from (Path(folder, name) for name in sorted(names) if name.endswith(endings))
+        if len(folders) < _MAX_FOLDERS:
+            shown = (
+                Path(folder, name) for name in sorted(inner) if name[0] != "." and name != "node_modules"
+            )
+            folders += (str(path) for path in shown if not path.is_symlink())
+
+
+def imported_names(module: Path) -> list[str]:
+    """The modules that the file EXTENDS or INSTANCEs, as far as that shows without a parser."""
+    text = _code(module)
+    return [*re.findall(r"\w+", " ".join(_EXTENDS.findall(text))), *_INSTANCE.findall(text)]
+
+
+def _used_modules(module: Path) -> list[Path]:
+    """The module and all that it uses, as files in its folder.  Those from elsewhere do not exist."""
+    names = [module.stem]
+    for name in names:  # grows during the iteration
+        names += [n for n in imported_names(module.with_name(f"{name}.tla")) if n not in names]
+    return [module.with_name(f"{name}.tla") for name in names]
+
+
+def _may_be(used: Path, file: Path) -> bool:
+    return used.name == file.name and (not used.exists() or used.resolve() == file.resolve())
+
+
+def _extends_file(module: Path, file: Path) -> bool:
+    return module.is_file() and _extends(module, file.stem) and _may_be(module.with_name(file.name), file)
+
+
+def _code(module: Path) -> str:
+    """The text without most comments; empty if it cannot be read."""
+    try:
+        return _COMMENT.sub(" ", _text(module)) if module.is_file() else ""
+    except OSError:
+        return ""
 
 
 def configurations_in(folder: Path) -> list[Path]:
@@ -76,22 +157,60 @@ def is_model(file: Path) -> bool:
 def module_for(configuration: Path) -> Path:
     """Find the module file for a configuration.
 
-    Try in order: the module with the same name, the longest module name that is a prefix of the
-    configuration's name, and the only module in the folder that has no proof of another. A folder without
-    modules uses those of its parent. If all fail, return the same-named path, which does not exist.
+    It is the one that the settings name, or the one with the same name.  Otherwise guess: the longest module
+    name that is a prefix of the configuration's name, the only module in the folder that has no proof of
+    another, or the only one nearby that defines the configuration's names. A folder without modules uses
+    those of its parent. If all fail, return the same-named path, which does not exist.
     """
+    if known := _known_module(configuration):
+        return known
     folder = configuration.parent
     above = folder.parent if folder.name not in ("", "..") else folder / ".."
     modules = sorted([*folder.glob("*.tla")] or above.glob("*.tla"), key=lambda m: (-len(m.stem), m.stem))
     if named := next((m for m in modules if configuration.stem.startswith(m.stem)), None):
         return named
     specifications = [m for m in modules if len(modules) == 1 or not _only_proves(m)]
+    if len(specifications) != 1:
+        specifications = fitting_modules(configuration, specifications or _modules_around(configuration))
     return specifications[0] if len(specifications) == 1 else configuration.with_suffix(".tla")
+
+
+def is_guessed(configuration: Path) -> bool:
+    """Whether neither the settings nor the file's name tell the module."""
+    return _known_module(configuration) is None
+
+
+def _known_module(configuration: Path) -> Path | None:
+    namesake = configuration.with_suffix(".tla")
+    return record_of(configuration).module or (namesake if namesake.is_file() else None)
+
+
+def _modules_around(configuration: Path) -> list[Path]:
+    """The modules in the nearest folder of the project above the file, or in its subfolders."""
+    top = project_folder(configuration)
+    for folder in (f for f in configuration.resolve().parents if f.is_relative_to(top)):
+        if found := [*folder.glob("*.tla")] or [*folder.glob("[!.]*/*.tla")]:
+            return sorted(m if configuration.is_absolute() else Path(os.path.relpath(m)) for m in found)
+    return []
+
+
+def fitting_modules(configuration: Path, modules: Sequence[Path]) -> list[Path]:
+    """The modules that define all that the configuration names, and do not use another such module."""
+    try:
+        read = load_configuration(configuration)[0]
+    except DiagnosticError:
+        return []
+    names = {*read.places, *read.replaced.values()} - {"TRUE", "FALSE"}
+    used = {module: _used_modules(module) for module in modules}
+    defined = {file: _DEFINED.findall(_code(file)) for file in {f for own in used.values() for f in own}}
+    fitting = [m for m in modules if names and names <= {name for file in used[m] for name in defined[file]}]
+    stems = {module.stem for module in fitting}
+    return [module for module in fitting if stems.isdisjoint(file.stem for file in used[module][1:])]
 
 
 def _only_proves(module: Path) -> bool:
     """Whether the module has theorems, and declares no variables."""
-    words = set(re.findall(r"[A-Z]+\b", _COMMENT.sub(" ", _text(module)))) if module.is_file() else set()
+    words = set(re.findall(r"[A-Z]+\b", _code(module)))
     return "THEOREM" in words and words.isdisjoint(("VARIABLE", "VARIABLES"))
 
 
@@ -103,6 +222,8 @@ def module_of(configuration: Path, file: Path) -> Path:
 
 def load_configuration(path: Path) -> tuple[Configuration, Place]:
     """Read a ``.cfg`` file, or the CONFIG part of a module's file.  Raises DiagnosticError."""
+    from tlaverify.models.states.tlc.configuration import read_configuration  # proofs do not need it
+
     try:
         text = _embedded(path) if path.suffix == ".tla" else _text(path)
     except OSError as error:
@@ -120,7 +241,7 @@ def _text(path: Path) -> str:
 
 def _embedded(file: Path) -> str | None:
     """The CONFIG part named after the file, preceded by empty lines so that it keeps its line numbers."""
-    text = _text(file)
+    text = _text(file) if os.access(file, os.R_OK) or not file.exists() else ""  # the parser reports that
     found = next((m for m in _EMBEDDED.finditer(text) if m[1] == file.stem), None)
     return None if found is None else "\n" * text.count("\n", 0, found.start(2)) + found[2]
 

@@ -1,0 +1,77 @@
+"""Apply a model's record to its configuration, and check the names in both."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.term import Level
+from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
+from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
+
+_CHECKS: Final = ("invariants", "properties", "possible", "postconditions")
+_BEHAVIOURS: Final = ("specification", "init", "next")
+_LIMITS: Final = ("constraints", "action_constraints", "symmetry", "view")
+
+
+def apply_record(configuration: Configuration, record: ModelRecord, module: ModuleInfo) -> Configuration:
+    """The configuration of the model.  Raises DiagnosticError for a name that the module lacks."""
+    for entry in record.constants:
+        configuration = _set_constant(configuration, entry, module)
+    sections = dict(configuration.others)
+    if record.deadlock is not None:
+        sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
+    if record.selected:
+        sections |= _select_checks(configuration, record.selected, module)
+    for name in (n for section in (*_BEHAVIOURS, *_CHECKS, *_LIMITS) for n in sections.get(section, ())):
+        if module.scope.lookup(name) is None:
+            hints = did_you_mean(name, [*module.exports, *KEYWORDS]) or (
+                f"if the module is not {module.name}, name it: MODULE.tla --config {record.config}",
+            )
+            place = configuration.places[name]
+            raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
+    environment = dict(record.environment)
+    return replace(configuration, others=sections, environment=environment, data_folders=record.data)
+
+
+def _set_constant(old: Configuration, entry: str, module: ModuleInfo) -> Configuration:
+    new = read_constant(entry)
+    (name,) = new.lines
+    if name not in old.lines or "!" not in name:
+        _require_name(name.rpartition("!")[2], module, f"cannot set {name}")
+    return replace(
+        old,
+        values={**{n: v for n, v in old.values.items() if n != name}, **new.values},
+        replaced={**{n: v for n, v in old.replaced.items() if n != name}, **new.replaced},
+        cases={n: v for n, v in old.cases.items() if n != name},
+        names=tuple(dict.fromkeys((*old.names, *new.names))),
+        lines={**new.lines, **old.lines},
+    )
+
+
+def _select_checks(
+    configuration: Configuration, names: tuple[str, ...], module: ModuleInfo
+) -> dict[str, tuple[str, ...]]:
+    """A name keeps its section.  One that the configuration lacks gets the section of its level."""
+    sections = {part: tuple(n for n in configuration.named(part) if n in names) for part in _CHECKS}
+    listed = {name for own in sections.values() for name in own}
+    sections["check_deadlock"] = ("FALSE",)
+    for name in names:
+        entry = module.scope.lookup(name)
+        if name == DEADLOCK_NAME and entry is None:
+            sections["check_deadlock"] = ("TRUE",)
+        elif name not in listed and (name != ASSERTIONS_NAME or entry is not None):
+            _require_name(name, module, f"cannot check {name}")
+            is_property = isinstance(entry, Defined) and entry.info.level > Level.STATE
+            sections["properties" if is_property else "invariants"] += (name,)
+    return sections
+
+
+def _require_name(name: str, module: ModuleInfo, consequence: str) -> None:
+    if module.scope.lookup(name) is None:
+        message = f"{consequence}: module {module.name} has no such name"
+        raise DiagnosticError([Diagnostic("usage", message, hints=did_you_mean(name, module.exports))])

@@ -1,0 +1,191 @@
+"""Read what a project's settings say about its models and its PlusCal translations (ADR 064).
+
+These settings are found from the file that they are about, and not from the working directory.  So every
+command, the editor and the MCP server see the same model.  All functions may raise DiagnosticError.
+"""
+
+from __future__ import annotations
+
+import os
+import tomllib
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any, Final
+
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.models.states.tlc.record import ModelRecord
+
+KEYS: Final = ("models", "edited_translations")
+_TYPES: Final[dict[str, type]] = {
+    "config": str, "module": str, "include": list, "deadlock": bool, "set": dict, "properties": list,
+    "env": dict, "data": list, "expect_violation": str,
+}  # fmt: skip
+_WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
+_READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
+
+
+class ProjectSettings:
+    """The ``KEYS`` of one file of settings.  All paths are absolute.
+
+    defaults  the tables whose ``config`` is a pattern, with that pattern.
+    models    the other tables, by their configuration.
+    edited    the modules, or folders with them, whose translations may differ from their algorithms.
+    """
+
+    def __init__(self, file: Path, text: str) -> None:
+        self.file, self._text = file, text
+        self.defaults: list[tuple[str, ModelRecord]] = []
+        self.models: dict[Path, ModelRecord] = {}
+        try:
+            table = tomllib.loads(text)
+        except tomllib.TOMLDecodeError as error:
+            raise self._refuse(f"this is not TOML: {error}", "") from None
+        if file.name == "pyproject.toml":
+            table = table.get("tool", {}).get("tlaverify", {})
+        table = self._table("tlaverify", table)
+        edited, tables = table.get("edited_translations", []), table.get("models", [])
+        self._require("edited_translations", edited, list)
+        self.edited = tuple(map(self._path, edited))
+        if not isinstance(tables, list):
+            raise self._refuse("each model is a table that begins with [[models]]", "models")
+        for model in tables:
+            self._add(self._table("models", model))
+
+    def records(self, config: Path) -> Iterator[ModelRecord]:
+        """The tables about a configuration below the settings' folder; the one that names it comes last."""
+        name = config.relative_to(self.file.parent).as_posix()
+        yield from (record for pattern, record in self.defaults if fnmatchcase(name, pattern))
+        if config in self.models:
+            yield self.models[config]
+
+    def require_files(self) -> None:
+        """A misspelt name must not leave a model without its settings."""
+        for config in self.models:
+            if not config.is_file():
+                raise self._refuse(f"there is no file {_shorten(config)}", config.name)
+
+    def _add(self, table: Mapping[str, Any]) -> None:
+        for key, value in table.items():
+            if key not in _TYPES:
+                hints = did_you_mean(key, _TYPES) or (f"the settings are: {', '.join(_TYPES)}",)
+                raise self._refuse(f"a model has no setting {key}", key, *hints)
+            self._require(key, value, _TYPES[key])
+        if not (name := table.get("config")):
+            raise self._refuse('a model needs a setting such as config = "Spec.cfg"', "models")
+        for key, value in table.get("env", {}).items():
+            self._require(key, value, str)
+        record = ModelRecord(
+            module=self._path(table["module"]) if "module" in table else None,
+            include=tuple(map(self._path, table.get("include", ()))),
+            deadlock=table.get("deadlock"),
+            constants=tuple(_constant(*entry) for entry in table.get("set", {}).items()),
+            properties=tuple(table.get("properties", ())),
+            environment=tuple(table.get("env", {}).items()),
+            data=tuple(map(self._path, table.get("data", ()))),
+            expect_violation=table.get("expect_violation", ""),
+        )
+        if "*" in name:
+            self.defaults.append((name.removeprefix("./"), record))
+        elif self.models.setdefault(self._path(name), record) is not record:
+            raise self._refuse(f"two models have the configuration {name}", name, "give each its own .cfg")
+
+    def _table(self, key: str, value: Any) -> dict[str, Any]:
+        self._require(key, value, dict)
+        return {name.replace("-", "_"): part for name, part in value.items()}
+
+    def _require(self, key: str, value: object, kind: type) -> None:
+        items = value if isinstance(value, list) else ()
+        if not isinstance(value, kind) or not all(isinstance(item, str) for item in items):
+            raise self._refuse(f"{key}: expected {_WORDS[kind]}", key)
+
+    def _path(self, text: str) -> Path:
+        path = self.file.parent / text
+        if "\0" in text or not Path(os.path.realpath(path)).is_relative_to(self.file.parent):
+            raise self._refuse(f"{text} leaves the project", text, "name it on the command line")
+        return _absolute(path)
+
+    def _refuse(self, message: str, word: str, *hints: str) -> DiagnosticError:
+        """An error at the first occurrence of the word, because tomllib keeps no positions."""
+        at = max(self._text.find(word), 0)
+        line, column = self._text.count("\n", 0, at) + 1, at - self._text.rfind("\n", 0, at)
+        place = Place(str(_shorten(self.file)), line, column, line, column + len(word))
+        return error_at("configuration", message, place, hints=hints)
+
+
+def settings_above(file: Path) -> Iterator[ProjectSettings]:
+    """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
+    for folder in _absolute(file).parents:
+        own = next((f for n in ("tlaverify.toml", "pyproject.toml") if (f := folder / n).is_file()), None)
+        try:
+            text = own.read_text(encoding="utf-8", errors="replace") if own else ""
+        except PermissionError:  # as above the folders of the MCP server
+            return
+        if own and "tlaverify" in own.name + text:
+            if (own, text) not in _READ:
+                _READ[own, text] = ProjectSettings(own, text)
+            yield _READ[own, text]
+        if (folder / ".git").is_dir():
+            return
+
+
+def record_of(config: Path) -> ModelRecord:
+    """What the settings say about the model of a configuration."""
+    record = ModelRecord(config)
+    for settings in reversed([*settings_above(config)]):
+        for table in settings.records(_absolute(config)):
+            record = record.overridden_by(table)
+    module = record.module and _shorten(record.module)
+    return replace(record, module=module, include=tuple(map(_shorten, record.include)))
+
+
+def declared_configurations(near: Path, with_part: str) -> list[Path]:
+    """The configurations to which the settings above a file give a ``module``, or ``include`` folders."""
+    found: list[Path] = []
+    for settings in settings_above(near):
+        found += (config for config, record in settings.models.items() if getattr(record, with_part))
+        for pattern, record in settings.defaults:
+            if getattr(record, with_part):
+                top = settings.file.parent
+                below = sorted((top / pattern.partition("*")[0].rpartition("/")[0]).rglob("*.cfg"))
+                found += (c for c in below if fnmatchcase(Path(os.path.relpath(c, top)).as_posix(), pattern))
+    return [*map(_shorten, dict.fromkeys(found))]
+
+
+def include_folders(module: Path) -> tuple[Path, ...]:
+    """The include folders of the models in the module's folder.  Their proofs need them, too."""
+    found: list[Path] = []
+    for config in declared_configurations(module, "include"):
+        record = record_of(config)
+        if _absolute(record.module or config).parent == _absolute(module).parent:
+            found += record.include
+    return tuple(dict.fromkeys(found))
+
+
+def is_edited_translation(module: Path) -> bool:
+    """Whether the settings allow the module's translation to differ from its algorithm."""
+    return any(_absolute(module).is_relative_to(p) for s in settings_above(module) for p in s.edited)
+
+
+def project_folder(file: Path) -> Path:
+    """The nearest folder with settings or a repository; else the working directory, or the file's own."""
+    above = _absolute(file).parents
+    marked = (f for f in above if (f / "tlaverify.toml").is_file() or (f / ".git").exists())
+    return next(marked, Path.cwd() if Path.cwd() in above else above[0])
+
+
+def _constant(name: str, value: object) -> str:
+    text = str(value).upper() if isinstance(value, bool) else str(value)
+    return f"{name} {text}" if text.startswith("<-") else f"{name}={text}"
+
+
+def _absolute(path: Path) -> Path:
+    """Links to folders are resolved.  A link to a file keeps its name, which tells its module."""
+    return Path(os.path.normpath(Path(os.path.realpath(path.parent), path.name)))
+
+
+def _shorten(path: Path) -> Path:
+    return path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path

@@ -1,0 +1,73 @@
+"""Everything that says which model is checked, and how (ADR 064)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.dataclass import dataclass
+
+DEADLOCK_NAME: Final = "deadlock"
+ASSERTIONS_NAME: Final = "assertions"
+"""What users call the two checks that have no definition."""
+
+
+@dataclass(frozen=True, slots=True)
+class ModelRecord:
+    """A model, or what one source says of it: a table of the settings, or the flags.
+
+    config       the .cfg file, or the module's file if it has a CONFIG part or there is no configuration.
+    module       the root module; None if it must be found from ``config``.
+    include      more folders in which to look for modules.
+    deadlock     whether a deadlock is an error; None leaves that to the configuration.
+    constants    entries such as ``N = 3``, which override the configuration's.  The last one for a name wins.
+    properties   the only checks to make; empty for those of the configuration.
+    environment  the names and values of variables for ``IOEnv``.
+    data         more folders from which the specification may read files.
+    expect_violation  the check that must fail; empty if the model must pass.
+    """
+
+    config: Path | None = None
+    module: Path | None = None
+    include: tuple[Path, ...] = ()
+    deadlock: bool | None = None
+    constants: tuple[str, ...] = ()
+    properties: tuple[str, ...] = ()
+    environment: tuple[tuple[str, str], ...] = ()
+    data: tuple[Path, ...] = ()
+    expect_violation: str = ""
+
+    @property
+    def selected(self) -> tuple[str, ...]:
+        """The names of the checks to make; empty for those of the configuration."""
+        return tuple(dict.fromkeys(filter(None, (*self.properties, self.expect_violation))))
+
+    def overridden_by(self, other: ModelRecord) -> ModelRecord:
+        """Combine two sources.  If ``other`` selects checks, it also decides the expected result."""
+        selecting = other if other.selected else self
+        return ModelRecord(
+            config=other.config or self.config,
+            module=other.module or self.module,
+            include=tuple(dict.fromkeys((*other.include, *self.include))),
+            deadlock=self.deadlock if other.deadlock is None else other.deadlock,
+            constants=(*self.constants, *other.constants),
+            properties=selecting.properties,
+            environment=tuple(dict((*self.environment, *other.environment)).items()),
+            data=tuple(dict.fromkeys((*other.data, *self.data))),
+            expect_violation=selecting.expect_violation,
+        )
+
+    def flags(self) -> Iterator[str]:
+        """The words of a command line that give the same behaviours."""
+        if self.deadlock is False:
+            yield "--no-deadlock"
+        for entry in self.constants:
+            yield from ("--set", entry)
+        for name, value in self.environment:
+            yield from ("--env", f"{name}={value}")
+        for folder in self.data:
+            yield from ("--data", str(folder))
+
+
+NO_OVERRIDES: Final = ModelRecord()
