@@ -7,7 +7,7 @@ Source: L. Lamport, "Specifying Systems", sections 14.3.3 and 14.3.4.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
@@ -15,16 +15,16 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Apply, Kind, Level, Num, Str, Symbol, Term, builtin, declared_symbol, ref
-from tlaverify.models.evaluate.values import FiniteFunction, Function, Model, Value, pairs
+from tlaverify.models.evaluate.values import FiniteFunction, Model, Value, pairs
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.states.cells import Memo, Projection, StateCell, StatePart
+from tlaverify.models.modelcheck.symmetry import Orbits
+from tlaverify.models.states.cells import StateCell
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import components
 
 _MAX_GROUP_SIZE: Final = 1_000
-"""A fingerprint applies every permutation. With 13,824 of them, 625 initial states took over five minutes."""
-_MAX_CACHED_VALUES: Final = 20_000
+"""Each new value gets a signature for every permutation, and a symmetric state keeps all of them."""
 
 
 def without_large_symmetry(model: FiniteModel) -> FiniteModel:
@@ -60,7 +60,7 @@ def with_level_variable(model: FiniteModel) -> FiniteModel:
 
 def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:
     """A function that maps the keys of states that count as the same to one number.  Raises NotExplored."""
-    group = [_permuting(p) for p in _group(space.instance.value(symmetry) if symmetry else frozenset())]
+    group = _group(space.instance.value(symmetry) if symmetry else frozenset())
     variables, layout = space.instance.system.variables, space.layout
     named: dict[Term, Symbol] = {ref(variable): variable for variable in variables}
     terms = [*named] if view is None else list(components(view, space.instance.own_definitions))
@@ -76,26 +76,16 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
     def viewed(key: int) -> int:
         return key & visible.mask | sum([cell.codes[value(key, key)] for value, cell in computed])
 
-    def images(part: StatePart) -> dict[int, list[int]]:
-        """For the code of a value, the codes of its images under all permutations."""
-        return Memo(
-            lambda code: [code, *[part.codes[permute(part.values[code])] for permute in group[1:]]],
-            _MAX_CACHED_VALUES,
-        )
-
     @cache
-    def tables() -> list[
-        tuple[dict[int, list[int]], Projection]
-    ]:  # the parts exist only after the first state
+    def orbits() -> Orbits:  # the parts exist only after the first state
         parts = [part for part, variable in zip(layout.variables, variables, strict=True) if variable in seen]
-        return [(images(part), part.field) for part in (*parts, *(cell for _, cell in computed))]
+        return Orbits(group, [*parts, *(cell for _, cell in computed)])
 
-    def least_image(key: int) -> int:
-        charge(Operation.TRANSITION, 2 * len(group) + len(seen))
-        key = viewed(key) if computed else key
-        return min(map(sum, zip(*[table[key & field.mask] for table, field in tables()], strict=True)))
+    def representative(key: int) -> int:
+        charge(Operation.TRANSITION, len(group) + len(seen))
+        return orbits().representative(viewed(key) if computed else key)
 
-    return least_image if len(group) > 1 else viewed
+    return representative if len(group) > 1 else viewed
 
 
 def _group(generators: Value) -> list[dict[Value, Value]]:
@@ -120,29 +110,3 @@ def _is_permutation(value: Value) -> bool:
     return isinstance(value, FiniteFunction) and all(
         isinstance(a, Model) and isinstance(b, Model) for a, b in pairs(value).items()
     )
-
-
-def _permuting(permutation: Mapping[Value, Value]) -> Callable[[Value], Value]:
-    """A function that applies the permutation to all model values inside a value."""
-    known = dict(permutation)
-
-    def permute(value: Value) -> Value:
-        image = known.get(value)
-        if image is not None:
-            return image
-        if isinstance(value, Function):
-            image = Function({permute(k): permute(v) for k, v in value.items()})
-            image.known_hash = None
-        elif isinstance(value, frozenset):
-            image = frozenset(map(permute, value))
-        elif isinstance(value, tuple):
-            image = tuple(map(permute, value))
-        else:
-            return value
-        if len(known) > _MAX_CACHED_VALUES:
-            known.clear()
-            known.update(permutation)
-        known[value] = image
-        return image
-
-    return permute
