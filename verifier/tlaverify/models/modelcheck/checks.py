@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import Term, builtin
+from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.logs import rejected_line
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -124,11 +124,23 @@ class Checks:
             self.state_tests.append(self._new_test(check, replace(atom, term=term), tentative))
 
     def _new_test(self, check: Check, atom: StepAtom, tentative: bool) -> PartialCheck:
+        if atom.positive and (narrow := self._test_action_first(atom)) is not None:
+            return PartialCheck(check, atom, narrow, lambda _: True, tentative)
         if atom.positive:
             formula = self._space.invariant(atom.term, atom.bindings)
             return PartialCheck(check, atom, formula.value, formula.holds_in_all, tentative)
         holds = self.tests(atom)
         return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)), tentative)
+
+    def _test_action_first(self, atom: StepAtom) -> StepTest | None:
+        """Test ``[A]_vars`` by A alone, if that reads fewer variables.  Its cache then hits more often."""
+        space, term = self._space, atom.term
+        reads = space.instance.reads
+        if not is_builtin(term, "[]_") or not reads(term.args[0]).after < reads(term).after:
+            return None
+        action, whole = (space.evaluator(part, atom.bindings) for part in (term.args[0], term))
+        changed = space.projection(reads(term).after)
+        return lambda key, after: not (key ^ after) & changed.mask or action(key, after) or whole(key, after)
 
     @property
     def wanted(self) -> bool:

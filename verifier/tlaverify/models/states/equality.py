@@ -78,6 +78,8 @@ def member(x: Value, s: Value, by_size: bool = False) -> bool:
             return False
         if x in s:
             return True
+        if type(x) is Model:
+            return False
         kind, own = kind_of(s), kind_of(x)
         if kind is not None and (own is kind[1] or own is ANY or common(own, kind[1]) is not None):
             return False
@@ -187,7 +189,10 @@ rules: Final[dict[str, Any]] = {
 """The functions that generated code calls, by name."""
 tlc_rules: Final[dict[str, Any]] = {
     **rules,
-    "same": lambda a, b: same(a, b, True),
-    "member": lambda x, s: member(x, s, True),
+    "same": lambda a, b: a == b or (not (type(a) is type(b) in _ATOMS) and same(a, b, True)),
+    "member": lambda x, s: (type(s) is frozenset and x in s) or member(x, s, True),
 }
-"""The same for a TLC model.  TLC compares the sizes of two sets before their elements."""
+"""The same for a TLC model.  TLC compares the sizes of two sets before their elements.
+
+The usual cases come first, to save a call.
+"""

@@ -14,6 +14,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is
 from tlaverify.models.evaluate.lazy import INT, NAT
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
 from tlaverify.models.evaluate.values import LazySet
+from tlaverify.models.states.compile import tracked
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.quantified import range_of_numbers
 from tlaverify.models.states.compile.views import CodeScope, Var
@@ -140,6 +141,8 @@ def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tupl
     elif is_builtin(domain, "..") and w.facts.definition(domain) is None:
         low, high = (w.value(a, here) for a in domain.args)
         return f"range({low}, {high} + 1)", Var("", kind="int", of="integer")
+    elif is_builtin(domain, "DOMAIN") and not w.may_be_raw(domain.args[0], here):
+        return f"arguments({tracked.for_domain(w, domain.args[0], here)})", Var("")
     known = element_of(w.constant(domain)) if w.facts.constant(domain) else Var("")
     return f"{'reached' if ordered else 'items'}({w.raw(domain, here)})", known
 

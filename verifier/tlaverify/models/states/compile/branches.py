@@ -15,6 +15,7 @@ from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import cases, is_guard
+from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -91,7 +92,8 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
             return w.truth(term, here)
         through, inner, body = binders.loops(w, term, here)
         each = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
-        return f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"
+        text = f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"
+        return with_cache(w, term, here, text)
     if isinstance(term, Let):
         first, rest = open_first(term)
         if has_branches(w, first.body) and not first.recursive:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from functools import partial
+from functools import lru_cache, partial
 from itertools import islice
 from typing import Any, Final
 
@@ -151,10 +151,16 @@ def update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
     return _except(f, x, change(f[x - 1]) if inside else None)
 
 
+_keys: Final = lru_cache(1024)(domain)
+"""All actions of a state ask for the domain of its bag of messages, and each key is hashed for that."""
+
+
 def _domain(f: Any) -> Value:
     if type(f) is Computed:
         return f.domain
-    if type(f) is tuple or type(f) is Function:
+    if type(f) is Function:
+        return _keys(f)
+    if type(f) is tuple:
         return domain(f)
     raise Unlisted(f"{to_text(f)} is not a function")
 
@@ -289,6 +295,17 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         """Like ``each``, but restrict an infinite set to the elements that ``reach`` allows."""
         return order.sorted(s) if type(s) is frozenset else each(within(s, reach))
 
+    def arguments(f: Any) -> Iterable[Value]:
+        """Iterate over ``DOMAIN f`` in order."""
+        return range(1, len(f) + 1) if type(f) is tuple else each(_domain(f))
+
+    def is_argument(x: Value, f: Any) -> bool:
+        if type(f) is Function and x in f:
+            return True
+        if type(f) is tuple and type(x) is int:
+            return 0 < x <= len(f)
+        return member(x, _domain(f), like_tlc)
+
     def sized(value: Value) -> Value:
         if type(value) is int and not -(2**31) <= value < 2**31:
             departures[OVERFLOW] = None
@@ -339,6 +356,8 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "interval": _interval,
         "multiply": _multiply,
         "union": _union,
+        "arguments": arguments,
+        "is_argument": is_argument,
         "each": each,
         "items": each if like_tlc else items,  # the order decides whether a quantifier meets an error
         "choose": choose,

@@ -40,6 +40,7 @@ from tlaverify.models.states.compile.entries import has_lazy_entries, lazily
 from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.compile.library import call_override
+from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.membership import Sets, kind_in
 from tlaverify.models.states.compile.memos import remembering
 from tlaverify.models.states.compile.operators import FORMULAS, value_of
@@ -153,7 +154,7 @@ class TermCompiler:
 
     def _truth(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Bind):
-            text = binders.quantifier(self, term, here)
+            text = with_cache(self, term, here, binders.quantifier(self, term, here))
             return self.with_fallback(term, here, text) if self.needs_infinite_search(term, here) else text
         if isinstance(term, Let):
             return lets.let(self, term, here, self.truth)
@@ -196,7 +197,7 @@ class TermCompiler:
         if isinstance(term, Num | Str):
             return self.keep(term.value)
         if isinstance(term, Bind):
-            text = binders.bind(self, term, here)
+            text = with_cache(self, term, here, binders.bind(self, term, here))
             asks = term.binder is Binder.CHOOSE and self.needs_infinite_search(term, here)
             return self.with_fallback(term, here, text, truth=False) if asks else text
         if isinstance(term, Let):
@@ -269,6 +270,13 @@ class TermCompiler:
         if self.facts.constant(term) and not self.facts.formula(term):
             return self._constant(term, written=False) is not None and not self.may_be_raw(term, here)
         return self.facts.total(term) and not any(here.bound[s].delayed for s in term.free if s in here.bound)
+
+    def is_harmless(self, term: Term, here: CodeScope) -> bool:
+        """Whether the term may be evaluated in vain.  It may fail, but it has no effects and ends soon."""
+        if not self.like_tlc or self.facts.has_effects(term) or self.facts.may_be_slow(term):
+            return False
+        outer = [here.bound[symbol] for symbol in term.free]
+        return not any(var.raw or var.params or (var.delayed and not var.harmless) for var in outer)
 
     def constant(self, term: Term) -> Any:
         """The value of a term that reads no variable; None where it cannot be computed."""
@@ -394,7 +402,7 @@ class TermCompiler:
         text = self.value(term, here)
         if needed or self.is_total(term, here):
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
-        return f"Delayed(lambda: {text})", Var("", delayed=True)
+        return f"Delayed(lambda: {text})", Var("", delayed=True, harmless=self.is_harmless(term, here))
 
     def _function(
         self,
@@ -418,6 +426,8 @@ class TermCompiler:
                     is_formula = self.facts.formula(body) and not definition.recursive
                     usual = self.truth if is_formula else self.raw
                     text = (write or usual)(body, here)
+                    if not isinstance(body, Bind):  # which has its cache already
+                        text = with_cache(self, body, here, text)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 self.names[name] = remembering(self, self.names[name], body, given)
             except BaseException:  # no function was defined for the name, so the next call must start over

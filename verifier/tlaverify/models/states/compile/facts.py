@@ -39,6 +39,13 @@ _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
 _TOTAL: Final = ("TRUE", "FALSE", "<<>>", "REC", "{}", "'")
 """Operators that accept values of every kind.  Even ``=`` and ``\\cup`` do not."""
 _LAZY: Final = frozenset({"Nat", "Int", "STRING", "SUBSET", "[->]", "RECSET", "\\X", "Seq"})
+_EXPONENTIAL: Final = (
+    OVERRIDES["TLC"]["Permutations"],
+    OVERRIDES["Bags"]["SubBag"],
+    OVERRIDES["SequencesExt"]["SetToSeqs"],
+    OVERRIDES["SequencesExt"]["AllSubSeqs"],
+    OVERRIDES["Graphs"]["SimplePath"],
+)
 _INFINITE: Final = frozenset({"Nat", "Int", "STRING", "Seq"})
 _SETS: Final = frozenset(
     {"SUBSET", "UNION", "[->]", "RECSET", "\\X", "\\cup", "\\cap", "\\", "IF", "CASE", "{}"}
@@ -99,6 +106,8 @@ class TermProperties:
         self._endless: dict[Term, bool] = {}
         self._strict: dict[Symbol, tuple[bool, ...]] = {}
         self._open_recursions: set[Symbol] = set()
+        self._varying: dict[Term, bool] = {}
+        self._slow: dict[Term, bool] = {}
         self._depths: dict[Term, int] = {}
 
     def definition(self, term: Term) -> Definition | None:
@@ -202,11 +211,37 @@ class TermProperties:
 
     def constant(self, term: Term) -> bool:
         """Whether the term has the same value in all states."""
-        if term.free or self.reads(term) != NOTHING:
-            return False
         # A constant is computed in advance, so it would print even in a branch that is never taken.
+        return not term.free and self.reads(term) == NOTHING and not self.has_effects(term)
+
+    def has_effects(self, term: Term) -> bool:
+        """Whether it matters when, and how often, the term is evaluated."""
         does_io = self._has_effect(term, (Effect.INPUT, Effect.OUTPUT), self._does_io)
-        return not (does_io or self.random(term) or self.reads_run(term))
+        return does_io or self.random(term) or self.reads_run(term)
+
+    def has_varying_loop(self, term: Term) -> bool:
+        """Whether the term runs through a set or sequence that is not constant."""
+
+        def loops(part: Term) -> bool:
+            if isinstance(part, Bind):
+                return any(b.domain is not None and not self.constant(b.domain) for b in part.bounds)
+            return isinstance(part, Lambda)
+
+        return self._reaches(term, loops, self._is_evaluated_again, self._varying)
+
+    def may_be_slow(self, term: Term) -> bool:
+        """Whether the term has a recursion, or builds a set that is much larger than its operands."""
+
+        def is_slow(part: Term) -> bool:
+            if (definition := self.definition(part)) is not None:
+                return definition.recursive
+            if isinstance(part, Let):
+                return any(d.recursive for d in part.defs)
+            if isinstance(part, Bind):
+                return any(bound.domain is None for bound in part.bounds)
+            return is_builtin_of(part, (*_LAZY, "ENABLED")) or self.override(part) in _EXPONENTIAL
+
+        return self._reaches(term, is_slow, self._is_evaluated_again, self._slow)
 
     def reads_run(self, term: Term) -> bool:
         """Whether the term may use the level, a register or a statistic, which are not in the state."""
@@ -226,15 +261,15 @@ class TermProperties:
         return self._has_effect(term, (Effect.RANDOM,), self._random)
 
     def _has_effect(self, term: Term, effects: Collection[Effect], known: dict[Term, bool]) -> bool:
-        def is_evaluated_again(definition: Definition) -> bool:
-            """TLC evaluates a constant definition without parameters only once."""
-            return bool(definition.params) or self.body_reads(definition) != NOTHING
-
         def has_effect(part: Term) -> bool:
             row = self.override(part)
             return row is not None and row.effect in effects
 
-        return self._reaches(term, has_effect, is_evaluated_again, known)
+        return self._reaches(term, has_effect, self._is_evaluated_again, known)
+
+    def _is_evaluated_again(self, definition: Definition) -> bool:
+        """TLC evaluates a constant definition without parameters only once."""
+        return bool(definition.params) or self.body_reads(definition) != NOTHING
 
     def _reaches(
         self,

@@ -99,7 +99,7 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[st
     var = replace(var, let=_closure(d, here))
     if w.facts.is_strict_in(d.symbol, rest) or w.is_total(d.body, here):
         return text, var
-    return f"Delayed(lambda: {text})", replace(var, delayed=True)
+    return f"Delayed(lambda: {text})", replace(var, delayed=True, harmless=w.is_harmless(d.body, here))
 
 
 def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:

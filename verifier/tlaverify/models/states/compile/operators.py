@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 _MAX_DUPLICATED_CHARS: Final = 40
 """Maximum length of source text that may be duplicated in an expression."""
 
-_CALL: Final = re.compile(r"\b[dkv]\d+\([^)]")
+_CALL: Final = re.compile(r"\b(?:[dkv]|cache)\d+\([^)]")
 """A call of a definition or an override."""
 
 Args: TypeAlias = tuple[Term, ...]
@@ -138,6 +138,8 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         if only in ("int", "str") and _may_repeat(x):
             found = w.keep(known)
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
+    if is_builtin(s, "DOMAIN"):
+        return f"is_argument({w.value(item, here)}, {tracked.for_domain(w, s.args[0], here)})"
     code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
     # A whole variable of the present state is read when the function starts, which tracked code must avoid.
     if code is not None and code.startswith("S[") and not w.tracked:
@@ -307,7 +309,7 @@ VALUES: Final[dict[str, Rule]] = {
     "{}": lambda w, a, h: _all("frozenset((", "))")(w, a, h) if a else "EMPTY",
     "\\X": lambda w, a, h: f"Product(({''.join(f'{w.raw(s, h)}, ' for s in a)}))",
     "APPLY": _application,
-    "DOMAIN": lambda w, a, h: f"domain({tracked.read(w, a[0], h, only_domain=True) or w.raw(a[0], h)})",
+    "DOMAIN": lambda w, a, h: f"domain({tracked.for_domain(w, a[0], h)})",
     "[->]": _raw("FunctionSet({0}, {1})"),
     "EXCEPT": update,
     "<<>>": _all("("),

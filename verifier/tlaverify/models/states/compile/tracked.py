@@ -59,6 +59,11 @@ def read(w: TermCompiler, term: Term, here: CodeScope, only_domain: bool = False
     return f"{state.text}.outline({text})" if only_domain else f"{state.text}[{text}]"
 
 
+def for_domain(w: TermCompiler, function: Term, here: CodeScope) -> str:
+    """Translate a function of which only the domain is needed, with any compiler."""
+    return read(w, function, here, only_domain=True) or w.raw(function, here)
+
+
 def next_value(w: TermCompiler, variable: Symbol, term: Term, here: CodeScope) -> str | None:
     """Translate a term that modifies the variable's current value.  The result may be a ``CellChange``."""
     if not w.tracked:

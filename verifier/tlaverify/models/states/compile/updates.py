@@ -42,18 +42,20 @@ def _replaced(term: Term, old: Term, new: Term, done: dict[Term, Term]) -> Term:
         return new
     known = done.get(term)
     if known is None:
-        bound: frozenset[Symbol] = frozenset()
-        if isinstance(term, Bind):
-            bound = frozenset(b.symbol for b in term.bounds)
-        elif isinstance(term, Lambda):
-            bound = frozenset(term.params)
-        elif isinstance(term, Let):
-            bound = frozenset(s for d in term.defs for s in (d.symbol, *d.params))
         primes = isinstance(term, Apply) and term.op.name in ("'", "UNCHANGED", "ENABLED")
-        if bound & old.free or primes:
+        if bound_by(term) & old.free or primes:
             known = term
         else:
             known = map_children(term, lambda t: _replaced(t, old, new, done))
             known = term if known == term else known
         done[term] = known
     return known
+
+
+def bound_by(term: Term) -> frozenset[Symbol]:
+    """The symbols that the term itself binds."""
+    if isinstance(term, Bind):
+        return frozenset(b.symbol for b in term.bounds)
+    if isinstance(term, Let):
+        return frozenset(s for d in term.defs for s in (d.symbol, *d.params))
+    return frozenset(term.params if isinstance(term, Lambda) else ())

@@ -27,6 +27,7 @@ class Var:
 
     raw     whether its value can be a lazy set or function.
     delayed  whether it must be called to get its value (``computed.Delayed``).
+    harmless  whether that may happen although the value is not needed (``TermCompiler.is_harmless``).
     entries  whether it is a ``computed.DelayedFunction``, whose entries can be computed one by one.
     truth   whether its value is Python's True or False; for an operator, whether its results are.
     kind    ``int``, ``str``, ``Boolean`` or ``Model`` if its value is known to have this type.  ``other`` if
@@ -40,6 +41,7 @@ class Var:
     text: str
     raw: bool = False
     delayed: bool = False
+    harmless: bool = False
     entries: bool = False
     truth: bool = False
     kind: str = ""

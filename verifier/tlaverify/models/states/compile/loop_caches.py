@@ -1,0 +1,131 @@
+r"""Keep the result of a loop under the values that it reads.
+
+A set of messages or a history changes in most steps, so the cache of a whole action misses.  But a guard
+inside that action reads less, and meets the same values again and again:
+
+    \E m \in inbox[p] : m.term > t        cache3(lambda: (S[2][p], t), lambda: any(...))
+
+A cache that misses too often turns itself off.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, Final
+
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.models.states.compile.updates import bound_by
+from tlaverify.models.states.compile.views import CodeScope
+from tlaverify.models.states.problems import FAILURES
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.compile.expressions import TermCompiler
+
+_MISSES_PER_REVIEW: Final = 2_000
+_MIN_HITS_PER_MISS: Final = 0.5
+"""A lookup costs about a third of a short loop."""
+_MAX_RESULTS: Final = 16_000
+_ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
+
+
+def with_cache(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
+    """Wrap the source of a term in a cache, if the term has a loop over a set that varies."""
+    if not w.like_tlc or not w.facts.has_varying_loop(term) or w.facts.constant(term):
+        return text
+    if (
+        w.facts.reads(term).after
+        or w.facts.has_effects(term)
+        or w.needs_infinite_search(term, here)
+        or w.may_be_raw(term, here)
+    ):
+        return text
+    outer = [here.bound[symbol] for symbol in term.free]
+    if any(var.params or (var.delayed and not var.harmless) for var in outer):
+        return text
+    inputs = _Inputs(w, term)
+    if inputs.is_coarse and w.tracked:  # the cache by cells would record whole variables
+        return text
+    name = w.fresh("cache")
+    w.names[name] = _new_cache(w.names, name)
+    key = ", ".join(w.value(part, here) for part in inputs.found)
+    return f"{name}(lambda: ({key}), lambda: {text})"
+
+
+class _Inputs:
+    """Cheap terms whose values determine that of a given one.
+
+    is_coarse  whether one of them is a function of the state of which the term may read only a part.
+    """
+
+    def __init__(self, w: TermCompiler, term: Term) -> None:
+        self._facts = w.facts
+        self._variables = w.variables
+        self._seen: set[tuple[Term, frozenset[Symbol]]] = set()
+        self.found: dict[Term, None] = {}
+        self.is_coarse = False
+        self._visit(term, term.free)
+
+    def _visit(self, term: Term, outer: frozenset[Symbol]) -> None:
+        outer &= term.free
+        if (term, outer) in self._seen or self._facts.constant(term):
+            return
+        self._seen.add((term, outer))
+        if outer == term.free and self._is_path(term):
+            self.found[term] = None
+            return
+        definition = self._facts.definition(term)
+        is_opaque = definition is not None and (definition.recursive or not self._facts.by_value(definition))
+        if is_opaque or is_builtin_of(term, _ON_STEPS) or not outer.isdisjoint(bound_by(term)):
+            self._add_whole(term, outer)
+            return
+        if is_builtin_of(term, ("APPLY", "DOMAIN")) and self._facts.reads(term.args[0]).now:
+            self.is_coarse = True
+        if definition is not None:
+            self._visit(definition.body, frozenset())
+        for part in children(term):
+            self._visit(part, outer)
+
+    def _add_whole(self, term: Term, outer: frozenset[Symbol]) -> None:
+        reads = self._facts.reads(term)
+        self.is_coarse |= bool(reads.now)
+        self.found.update((ref(v), None) for v in self._variables if v in reads.now)
+        self.found.update((ref(s), None) for s in sorted(outer, key=lambda s: s.name))
+
+    def _is_path(self, term: Term) -> bool:
+        """Whether the term is like ``inbox[p].first``."""
+        if is_builtin(term, "APPLY"):
+            function, argument = term.args
+            return self._is_path(function) and (self._facts.constant(argument) or self._is_path(argument))
+        return isinstance(term, Apply) and not term.args and term.op.kind in (Kind.VARIABLE, Kind.BOUND)
+
+
+def _new_cache(names: dict[str, Any], name: str) -> Callable[..., Any]:
+    results: dict[object, Any] = {}
+    hits = misses = 0
+
+    def turn_off() -> None:
+        names[name] = lambda _, compute: compute()
+
+    def look_up(inputs: Callable[[], object], compute: Callable[[], Any]) -> Any:
+        nonlocal hits, misses
+        try:
+            found = results.get(key := inputs())
+        except FAILURES:  # the term may not need the input that has no value
+            key = found = None
+        if found is not None:
+            hits += 1
+            return found
+        misses += 1
+        if misses == _MISSES_PER_REVIEW:
+            if hits < _MIN_HITS_PER_MISS * misses:
+                turn_off()
+            if len(results) >= _MAX_RESULTS:
+                results.clear()
+            hits = misses = 0
+        found = compute()
+        if key is not None:
+            results[key] = found
+        return found
+
+    return look_up
