@@ -26,7 +26,7 @@ COMMENTED = module("P", "EXTENDS H\nTHEOREM V = 1 BY DEF V") + module("G", f"(*\
         ({"a/P": P, "a/H": ONE, "b/Q": Q, "b/H": TWO}, 4),
         ({"a/P": P, "b/Q": Q, **DEEPER}, 4),
         ({"a/P": P + ONE, "b/Q": Q + TWO}, 4),
-        ({"a/P": P, "a/H": ONE, "b/Q": Q + TWO}, 4),
+        ({"a/P": P, "a/H": ONE, "b/Q": Q + TWO}, 11),  # as for TLC, Q uses a/H, and Two is false
         ({"a/P": COMMENTED, "b/Other": ""}, 10),
         ({"a/P": P.replace("FALSE", "V = 2"), "a/H": TWO, "b/Q": Q, "b/H": TWO}, 0),
     ],
@@ -104,9 +104,9 @@ TWO_DECLARATIONS = {
         "EXTENDS B, A, TLAPS\nI == INSTANCE AB",
     ],
 )
-def test_an_instance_replaces_both_parameters_of_one_name(instance: str, tmp_path: Path) -> None:
+def test_two_parameters_of_one_name_are_refused(instance: str, tmp_path: Path) -> None:
     names = "I!J!Val, I!J!Other" if "Mid" in instance else "I!Val, I!Other"
     main = f"{instance}\nTHEOREM T == FALSE BY I!L, ExpandENABLED DEF I!En, {names}"
     for name, text in {**TWO_DECLARATIONS, "Main": main}.items():
         (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}\n====\n", encoding="utf-8")
-    assert run(["all", str(tmp_path / "Main.tla"), "--no-cache", "-j", "1", "--budget", "0.1"]) in (10, 11)
+    assert run(["all", str(tmp_path / "Main.tla"), "--no-cache", "-j", "1", "--budget", "0.1"]) == 4

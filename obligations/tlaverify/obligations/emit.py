@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
+from tlaverify.kernel.binders import ScopeError
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Level, Symbol, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.obligations.context import Context
-from tlaverify.obligations.replace import terms_of
+from tlaverify.obligations.replace import symbols_of, terms_of
 from tlaverify.obligations.visibility import visible_in
 
 
@@ -53,6 +54,7 @@ class Emitter:
         for hypothesis in hypotheses[len(usable) :]:
             context.antecedent.require_fact(hypothesis)
         definitions = context.definitions
+        self._require_definitions((goal, *(h.statement for h in hypotheses)), definitions)
         visible = visible_in((goal, *(h.statement for h in hypotheses)), context, self._symbols)
         unusable = [fact.hypothesis for fact in context.facts if not fact.usable]
         hidden, around = context.around.unused(usable, unusable)
@@ -76,6 +78,14 @@ class Emitter:
                 names=NamesAt(context.scope),
             )
         )
+
+    def _require_definitions(
+        self, statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, Definition]
+    ) -> None:
+        """Raises ScopeError if a defined symbol has no definition.  A scope never gives it two."""
+        for symbol in {s for term in terms_of(statements) for s in symbols_of(term, self._symbols)}:
+            if symbol.kind is Kind.DEFINED and symbol not in definitions:
+                raise ScopeError(f"{symbol.name} has no definition")
 
     def refuse(self, context: Context, step: str, kind: str, place: Place, why: str) -> None:
         """Add the obligation of a step with an error; its result is that error."""

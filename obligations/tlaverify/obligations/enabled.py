@@ -16,6 +16,7 @@ from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.language.semantics.unfold import CannotUnfold, quantify_next_state
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.one_point import eliminate
@@ -37,17 +38,10 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
     if not is_builtin(out, "ENABLED"):
         return out
     action = _expanded_action(out.args[0], definitions)
-    if not _primes_only_variables(action):
+    try:
+        return quantify_next_state(action, definitions, eliminate, "_next")
+    except CannotUnfold:
         return out
-    next_values: dict[Term, Term] = {}
-    symbols: list[Symbol] = []
-    for part in subterms(action):
-        if is_builtin(part, "'") and part not in next_values:
-            assert isinstance(part, Apply) and isinstance(part.args[0], Apply)
-            symbol = fresh(f"{part.args[0].op.name}_next")
-            next_values[part] = ref(symbol)
-            symbols.append(symbol)
-    return eliminate(symbols, replace_terms(action, next_values))
 
 
 @checked_pass()

@@ -25,7 +25,7 @@ from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
 from tlaverify.obligations.unused import Around, imported_facts, with_fact
-from tlaverify.obligations.visibility import formula_names
+from tlaverify.obligations.visibility import formula_names, nameless_in_lets
 
 _TRUE = builtin("TRUE")
 
@@ -145,7 +145,7 @@ def proof_contexts(module: ModuleInfo) -> tuple[ProofContext, ...]:
 
 
 def _from_the_start(module: ModuleInfo) -> Iterator[ProofContext]:
-    formulas = frozenset(formula_names(module.scope.names.values()))
+    formulas = frozenset(formula_names(module.scope.names.values())) | nameless_in_lets(module)
     before = tuple(_before(module, a) for a in module.assumes if a.module != module.name)
     state = _State(around=imported_facts(module), before=before, formulas=formulas)
     return _contexts(module, state)

@@ -13,7 +13,9 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.elaborate import definitions_in
 from tlaverify.language.semantics.expressions import Elaborator
 from tlaverify.language.semantics.names import BUILTIN_ARITY
+from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.problems import already_reported, refuse
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import (
     Broken,
     Defined,
@@ -61,6 +63,12 @@ def formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:
             yield entry.symbol
         elif isinstance(entry, InstanceEntry):
             yield from formula_names(entry.members.values())
+
+
+def nameless_in_lets(module: ModuleInfo) -> frozenset[Symbol]:
+    """The operators that only an INSTANCE in a LET names.  DEF cannot cite them, so they are expanded."""
+    names = NamesAt(module.scope)
+    return frozenset(symbol for symbol in module.through_let if names.path(symbol) is None)
 
 
 def definitions_named(scope: Scope, defs: Iterable[ast.OpApp]) -> frozenset[Symbol]:

@@ -4,6 +4,9 @@ EXTENDS Integers, TLAPS
 CONSTANTS Node, Pool, P(_, _), a, b
 VARIABLE x
 
+\* A recursive operator must not prime a parameter, but it can pass it to an operator that does.
+Passed(Op(_), arg) == Op(arg)
+
 RECURSIVE Up(_, _)
 Up(F(_), n) == IF n = 0 THEN 0 ELSE F(n) + Up(F, n - 1)
 Times(c, n) == Up(LAMBDA v : c, n)
@@ -38,7 +41,7 @@ OBVIOUS
 \* The parameter of a recursive LET is not rigid: the left side is x', the right side is x.
 THEOREM Bnd06 ==
   (LET RECURSIVE R(_, _)
-       R(u, n) == IF n = 0 THEN Last(LAMBDA i : u, 0)' ELSE R(u, n - 1)
+       R(u, n) == IF n = 0 THEN Passed(LAMBDA val : val', Last(LAMBDA i : u, 0)) ELSE R(u, n - 1)
    IN  R(x, 0))
   = (LET RECURSIVE R(_, _)
          R(u, n) == IF n = 0 THEN Last(LAMBDA i : u, 0) ELSE R(u, n - 1)

@@ -4,6 +4,9 @@ EXTENDS Integers, Sequences, FiniteSets, NaturalsInduction, TLAPS
 CONSTANTS S, P(_), a, b, w
 VARIABLES x, y
 
+\* A recursive operator must not prime a parameter, but it can pass it to an operator that does.
+Passed(Op(_), arg) == Op(arg)
+
 RECURSIVE Up(_, _)
 Up(F(_), n) == IF n = 0 THEN 0 ELSE F(n) + Up(F, n - 1)
 RECURSIVE Flip(_, _, _)
@@ -11,7 +14,7 @@ Flip(F(_), G(_), n) == IF n = 0 THEN F(0) ELSE Flip(G, F, n - 1)
 RECURSIVE Shift(_, _)
 Shift(F(_), n) == IF n = 0 THEN F(0) ELSE Shift(LAMBDA i : F(i + 1), n - 1)
 RECURSIVE Later(_, _)
-Later(F(_), n) == IF n = 0 THEN F(0)' ELSE Later(F, n - 1)
+Later(F(_), n) == IF n = 0 THEN Passed(LAMBDA val : val', F(0)) ELSE Later(F, n - 1)
 RECURSIVE Total(_)
 Total(U) == IF U = {} THEN 0 ELSE LET e == CHOOSE e \in U : TRUE IN w[e] + Total(U \ {e})
 RECURSIVE Count(_)
@@ -135,7 +138,7 @@ BY Congruence
 \* The operator parameter of the recursive LET is primed.
 THEOREM Lfv26 ==
   x = y => LET RECURSIVE R(_, _)
-               R(F(_), n) == IF n = 0 THEN F(0)' ELSE R(F, n - 1)
+               R(F(_), n) == IF n = 0 THEN Passed(LAMBDA val : val', F(0)) ELSE R(F, n - 1)
            IN  R(LAMBDA i : x, 0) = R(LAMBDA i : y, 0)
 OBVIOUS
 

@@ -4,6 +4,9 @@ EXTENDS Integers, TLAPS
 CONSTANT c
 VARIABLES x, y
 
+\* A recursive operator must not prime a parameter, but it can pass it to an operator that does.
+Passed(Op(_), arg) == Op(arg)
+
 Next0(p) == LET G == p IN G'
 Next1(p) == LET G(a) == p IN G(1)'
 Next2(p) == LET G(a) == a' IN G(p)
@@ -117,7 +120,7 @@ THEOREM Ldl17 == Swap' = Swap
 OBVIOUS
 
 Turn(p) == LET RECURSIVE R(_, _, _)
-               R(a, b, n) == IF n = 0 THEN a' ELSE R(b, a, n - 1)
+               R(a, b, n) == IF n = 0 THEN Passed(LAMBDA val : val', a) ELSE R(b, a, n - 1)
            IN  R(0, p, 1)
 
 \* Turn(x) is x': the second argument is primed only through the recursive call.

@@ -49,6 +49,7 @@ def test_a_link_that_leaves_the_folder_is_refused(capsys, monkeypatch, tmp_path)
     except OSError:
         pytest.skip("this system makes no symbolic links")
     monkeypatch.chdir(tmp_path)
+    Path("project/.git").mkdir()
     assert run(["list", "project"]) == 4
     assert "error[outside-roots]" in capsys.readouterr().err
     assert run(["list", "project/Secret.tla"]) == 0  # a path that is named is always allowed
@@ -92,6 +93,7 @@ def test_what_a_module_extends_may_not_leave_the_roots(capsys, monkeypatch, tmp_
     except OSError:
         pytest.skip("this system makes no symbolic links")
     monkeypatch.chdir(tmp_path)
+    Path("project/.git").mkdir()
     assert run(["list", "project/Main.tla"]) == 4
     err = capsys.readouterr().err
     assert "Traceback" not in err

@@ -232,5 +232,4 @@ def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folde
     Path("M.tla").write_text(f"---- MODULE M ----\n{body}\n====", encoding="utf-8")
     Path("M.cfg").write_text("INIT Init NEXT Next INVARIANT Ok", encoding="utf-8")
     for command in ("check M.tla", "infer M.tla"):
-        assert folder.verify(command) == 11
-        assert "TLC ignores the definitions in Naturals.tla" in folder.output
+        assert folder.verify(command) == 10

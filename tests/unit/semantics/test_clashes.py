@@ -1,4 +1,4 @@
-"""Where two extended modules define a name differently, the first one counts, and a warning says so."""
+"""Where two extended modules define a name differently, a warning says that it cannot be used."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.language.semantics.clashes import clashing_definitions
 from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.tolerated import tolerated_text
 
 MODULES = {
     "Pairs": "a + b == <<a, b>>\nTwice(x) == <<x, x>>\nLOCAL Hidden == 1\nThird(s) == s[3]",
@@ -21,11 +21,11 @@ MODULES = {
 @pytest.mark.parametrize(
     ("extends", "messages"),
     [
-        ("Naturals, Pairs", ["`+` is that of module Naturals here; module Pairs defines it differently"]),
-        ("Pairs, Naturals", ["`+` is that of module Pairs here; module Naturals defines it differently"]),
+        ("Naturals, Pairs", ["`+` has two different meanings"]),
+        ("Pairs, Naturals", ["`+` has two different meanings"]),
         ("Numbers, Pairs", [
-            "`+` is that of module Numbers here; module Pairs defines it differently",
-            "`Twice` is that of module Numbers here; module Pairs defines it differently",
+            "`+` has two different meanings",
+            "`Twice` has two different meanings",
         ]),
         ("Copy, Same", []),
         ("Copy, Other", []),
@@ -35,6 +35,6 @@ MODULES = {
 def test_clashes(extends: str, messages: list[str], tmp_path: Path) -> None:
     for name, body in {**MODULES, "M": f"EXTENDS {extends}"}.items():
         (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{body}\n====\n", encoding="utf-8")
-    found = clashing_definitions(load_module(tmp_path / "M.tla"))
+    found = list(tolerated_text(load_module(tmp_path / "M.tla")))
     assert sorted(d.message for d in found) == messages
-    assert all(d.severity == "warning" and d.annotations[0].place.line == 2 for d in found)
+    assert all(d.severity == "warning" and len(d.annotations) == 3 for d in found)

@@ -75,7 +75,8 @@ def test_cycles(tmp_path: Path) -> None:
 def test_name_of_the_file(tmp_path: Path) -> None:
     path = write(tmp_path, "A", "x == 1")
     other = path.rename(tmp_path / "B.tla")
-    assert refused(other, []) == "module-name"
+    assert load_module(other).main.name == "B"
+    assert refused(other.rename(tmp_path / "B (2).tla"), []) == "module-name"
 
 
 def test_links_that_leave_the_roots(tmp_path: Path) -> None:
@@ -105,16 +106,15 @@ def test_diamond(tmp_path: Path) -> None:
     assert load_module(write(tmp_path, "Main", "z == <<l, r, x, 1 + 2>>", "L, R"), []).main.name == "Main"
 
 
-def test_of_two_definitions_the_first_one_counts(tmp_path: Path) -> None:
+def test_a_name_with_two_definitions_cannot_be_used(tmp_path: Path) -> None:
     write(tmp_path, "L", "x == 1")
     write(tmp_path, "R", "x == 2\ny == x")
-    info = load_module(write(tmp_path, "Main", "z == x", "L, R"), []).main
-    z, y = info.scope.lookup("z"), info.scope.lookup("y")
-    assert isinstance(z, Defined) and isinstance(y, Defined)
-    first, second = z.definition.body, y.definition.body
-    assert show(first) == show(second) == "x" and first != second
+    assert refused(write(tmp_path, "Main", "z == x", "L, R"), []) == "clash"
+    assert value(load_module(write(tmp_path, "Main", "z == y", "L, R"), []), "z") == "2"
     write(tmp_path, "V", "VARIABLE x")
-    assert refused(write(tmp_path, "Main", "z == x", "L, V"), []) == "redefinition"
+    assert refused(write(tmp_path, "Main", "z == 1", "L, V"), []) == "clash"
+    write(tmp_path, "Local", "LOCAL INSTANCE R", "L")
+    assert value(load_module(write(tmp_path, "Main", "z == x", "Local"), []), "z") == "1"
 
 
 def test_builtin_pragmas_count_in_the_library_only(tmp_path: Path) -> None:

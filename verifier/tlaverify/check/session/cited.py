@@ -93,9 +93,11 @@ class _Citations:
     def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
         """Report an error if the module in ``path`` resolves a module name differently from ``user``."""
         module = self._modules.get(path)
-        if module is None or module.roots == user.roots:
+        # Through a link, the user may see the module in another folder, and so with other neighbours.
+        link = next((Path(f) for f in user.files if self._real(f) == path), Path(path))
+        if module is None or (module.roots == user.roots and module.path == link):
             return
-        program = self._project.workspace().snapshot(module.path, user.roots).program
+        program = self._project.workspace().snapshot(link, user.roots).program
         used = () if program is None else [m.source.path for m in program.modules.values() if not m.library]
         there, here = ({Path(file).name: file for file in files} for files in (used, module.files))
         for name in sorted(there.keys() | here.keys()):

@@ -14,6 +14,7 @@ from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.selectors import IdSelector, LineSelector, PathSelector, Selector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.files import stays_inside
 from tlaverify.language.semantics.problems import did_you_mean
 
 
@@ -101,15 +102,14 @@ class _Finder:
             self.add(path, path.parent).whole = True
 
     def below(self, folder: Path) -> Iterator[Path]:
-        """The module files below a folder, without hidden folders and links that lead out of the folder."""
-        top = _real(folder)
+        """The module files below a folder, without hidden folders and links that leave the project."""
         for place, folders, names in os.walk(folder):
             folders[:] = sorted(f for f in folders if not f.startswith("."))
             for name in sorted(names):
                 file = Path(place) / name
                 if not name.endswith(".tla"):
                     continue
-                if file.is_symlink() and not _real(file).is_relative_to(top):
+                if file.is_symlink() and not stays_inside(file, (folder,)):
                     self.found.diagnostics.append(_outside(file))
                 else:
                     yield file

@@ -13,7 +13,6 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
-from tlaverify.language.semantics.clashes import clashing_definitions
 from tlaverify.language.semantics.fields import odd_fields
 from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.load import KnownModules, load_module
@@ -21,6 +20,7 @@ from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.pluscal import stale_translations
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import guessed_values, two_readings
+from tlaverify.language.semantics.tolerated import tolerated_text
 from tlaverify.models.states.overrides.warnings import tlc_differences
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.outline import StepOutline, outline_of
@@ -108,14 +108,7 @@ class Snapshot:
 
 def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
     """The warnings about the text of the program's main module."""
-    checks = (
-        two_readings,
-        guessed_values,
-        tlc_differences,
-        odd_fields,
-        clashing_definitions,
-        stale_translations,
-    )
+    checks = (two_readings, guessed_values, tlc_differences, odd_fields, tolerated_text, stale_translations)
     return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 
 

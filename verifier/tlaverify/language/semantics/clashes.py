@@ -1,57 +1,117 @@
-"""Warn if two extended modules define a name differently.  Like TLA+'s tools, we use the first definition."""
+"""One meaning for each name: what happens if EXTENDS or INSTANCE brings a name that is in use (ADR 060).
+
+Of two definitions, TLC takes the first and tlapm the last.  So unless they mean the same, the name becomes
+``Ambiguous``, and each use of it is refused.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.declarations import map_terms
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition
-from tlaverify.language.semantics.instance import same_meaning
+from tlaverify.kernel.term import Kind, Symbol, Term
+from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.language.semantics.meaning import statement_digest
-from tlaverify.language.semantics.program import ModuleInfo, Program
-from tlaverify.language.semantics.scope import Defined, Entry, Interpreted, ModuleEntry
+from tlaverify.language.semantics.name_errors import ambiguous_name
+from tlaverify.language.semantics.scope import (
+    Ambiguous,
+    Declared,
+    Defined,
+    Entry,
+    FactEntry,
+    InstanceEntry,
+    Interpreted,
+    ModuleEntry,
+    Scope,
+    Statement,
+    Unsupported,
+    place_of,
+)
+from tlaverify.language.semantics.unfold import CannotUnfold, expand_all
+from tlaverify.language.syntax import ast
+
+COPY: Final = " (file)"
+"""Ends the origin of a project's module that is named like a library module, so that their symbols differ."""
+
+TWO_MEANINGS: Final = "has two different meanings"
+_MAX_STEPS: Final = 20_000
+
+Definitions = Mapping[Symbol, Definition]
 
 
-def clashing_definitions(program: Program) -> tuple[Diagnostic, ...]:
-    """Warnings for the modules that the main module extends; none if the definitions mean the same."""
-    return tuple(_clashes(program.main))
+def imported_names(entries: Mapping[str, Entry], scope: Scope, span: ast.Span) -> dict[str, Entry]:
+    """The entries that an import at ``span`` adds to the scope, which already has their definitions.
+
+    Raises DiagnosticError if a constant or variable has a second meaning, even if the name is not used
+    again: TLC identifies these by their names.
+    """
+    added: dict[str, Entry] = {}
+    for name, new in entries.items():
+        old = scope.lookup(name)
+        entry = new if old is None else _merge(name, old, new, scope.definitions)
+        if isinstance(entry, Ambiguous) and (isinstance(old, Declared) or isinstance(new, Declared)):
+            raise ambiguous_name(entry, scope.place(span))
+        if entry is not old:
+            added[name] = entry
+    return added
 
 
-def _clashes(module: ModuleInfo) -> Iterator[Diagnostic]:
-    first: dict[str, tuple[Entry, str]] = {}
-    for name, span in module.node.extends:
-        extended = module.scope.lookup(f"MODULE {name}")
-        if not isinstance(extended, ModuleEntry):
-            continue
-        for key, entry in extended.module.exports.items():
-            known, where = first.setdefault(key, (entry, name))
-            if _differ(known, entry, module):
-                place = entry.definition.place if isinstance(entry, Defined) else None
-                other = () if place is None else (Annotation(place, "not this one"),)
-                yield Diagnostic(
-                    "clash",
-                    f"`{key}` is that of module {where} here; module {name} defines it differently",
-                    (Annotation(module.source.place(span)), *other),
-                    severity="warning",
-                    hints=("rename one of them, or instantiate one module under a name",),
-                )
+def _merge(name: str, old: Entry, new: Entry, definitions: Definitions) -> Entry:
+    if old is new or isinstance(old, (Ambiguous, Unsupported)) or _same_meaning(old, new, definitions):
+        return old
+    if isinstance(new, Ambiguous):
+        return new
+    if isinstance(old, InstanceEntry) and isinstance(new, InstanceEntry):
+        members = {
+            key: _merge(f"{name}!{key}", member, new.members.get(key, member), definitions)
+            for key, member in old.members.items()
+        }
+        return old if members == old.members else replace(old, members=members)
+    return Ambiguous(name, TWO_MEANINGS, tuple(filter(None, map(place_of, (old, new)))))
 
 
-def _differ(known: Entry, entry: Entry, module: ModuleInfo) -> bool:
-    """Whether the two entries are definitions with different meanings."""
-    kinds = (Defined, Interpreted)
-    if same_meaning(known, entry) or not isinstance(known, kinds) or not isinstance(entry, kinds):
-        return False
-    if not isinstance(known, Defined) or not isinstance(entry, Defined):
+def _same_meaning(a: Entry, b: Entry, definitions: Definitions) -> bool:
+    if isinstance(a, Defined) and isinstance(b, Defined):
+        # If a project's copy differs from the library's definition, ``copies`` has replaced the latter.
+        first, second = a.definition, b.definition
+        if _original(first.symbol) == _original(second.symbol):
+            return True
+        return _same_statement(first.operator, second.operator, definitions)
+    if isinstance(a, FactEntry) and isinstance(b, FactEntry):
+        if a.module == b.module and (a.library != b.library or a.symbol is None):
+            return True  # a copy or an instance of one fact; a proof may use either
+        if a.symbol is None or b.symbol is None:
+            return _same_statement(a.statement, b.statement, definitions)
+        return _same_statement(definitions[a.symbol].operator, definitions[b.symbol].operator, definitions)
+    if isinstance(a, Interpreted) and isinstance(b, Interpreted):
+        return (a.name, a.arity) == (b.name, b.arity)
+    if isinstance(a, ModuleEntry) and isinstance(b, ModuleEntry):
+        return a.module.node is b.module.node
+    return isinstance(a, Declared) and isinstance(b, Declared) and a.symbol == b.symbol
+
+
+def _original(symbol: Symbol) -> tuple[str, str]:
+    return symbol.scope.removesuffix(COPY), symbol.name
+
+
+def _same_statement(a: Statement, b: Statement, definitions: Definitions) -> bool:
+    if a == b:
         return True
-    if _module_of(known.definition) == _module_of(entry.definition):
-        return False  # a library module and the user's own copy of it
-    return _digest(known.definition, module) != _digest(entry.definition, module)
+    if isinstance(a, Term) and isinstance(b, Term):
+        # A digest knows a declared symbol only by its name.
+        different = symbols_in(a, definitions).keys() ^ symbols_in(b, definitions).keys()
+        if any(s.kind in (Kind.CONSTANT, Kind.VARIABLE, Kind.OPAQUE) for s in different):
+            return False
+    return expanded_digest(a, definitions) == expanded_digest(b, definitions)
 
 
-def _module_of(definition: Definition) -> str:
-    return definition.symbol.scope.partition("!")[0].removesuffix(" (file)")
-
-
-def _digest(definition: Definition, module: ModuleInfo) -> str:
-    return statement_digest(definition.operator, module.definitions.get)
+def expanded_digest(statement: Statement, definitions: Definitions) -> str:
+    """A digest that ignores how a statement is split into definitions, unless it is too large to expand."""
+    with suppress(CannotUnfold, OutOfWork), at_most(_MAX_STEPS, "compare two definitions"):
+        statement = map_terms(statement, lambda term: expand_all(term, definitions, keep_recursive=True))
+    return statement_digest(statement, definitions.get)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Binder, Bound, Kind, LetDef, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Binder, Bound, Kind, LetDef, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.instance import instantiate_in_let
 from tlaverify.language.semantics.levels import info_of
 from tlaverify.language.semantics.pragmas import builtin_name, prover_names
@@ -45,6 +45,8 @@ def define_operator(
             return scope.bind(unit.name, known), known
     params, body, text = _body(elab, unit, scope, None)
     info = info_of(elab.levels.of(body), params)
+    if forward is not None:
+        _require_unprimed(elab, unit, params, body, scope)
     if params and any(elab.limited_arguments(body)):
         info = replace(info, strict=True)
     symbol = Symbol(unit.name, Kind.DEFINED, len(params), info.level, scope.origin)
@@ -59,6 +61,20 @@ def define_operator(
     new = scope.bind(unit.name, entry)
     elab.within(new)
     return new, entry
+
+
+def _require_unprimed(
+    elab: Elaborator, unit: DefinitionUnit, params: Sequence[Symbol], body: Term, scope: Scope
+) -> None:
+    """Refuse a recursive operator that primes a parameter, as SANY does."""
+    limits = elab.levels.of(body).limits
+    # The ENABLED of an instance limits its arguments, too, even if it does not prime them.
+    passed_on = {v for _, arg, _ in elab.limited_arguments(body) for v in arg.free}
+    for param in params:
+        if limits.get(param) is Level.STATE and param not in passed_on:
+            message = f"the recursive operator `{unit.name}` primes its parameter `{param.name}`"
+            hint = "pass the primed value as another argument"
+            raise refuse("level", message, scope, unit.span, hints=(hint,))
 
 
 def _forward(elab: Elaborator, unit: DefinitionUnit, scope: Scope) -> Forward | None:
@@ -222,6 +238,8 @@ def let_definitions(
                 unit.span,
             )
         info = info_of(elab.levels.of(body), params)
+        if declared is not None:
+            _require_unprimed(elab, unit, params, body, inner)
         symbol = with_level(symbol, info.level)
         elab.levels.enter(symbol, info)
         entry = LetDefined(symbol, info, tuple(p.arity for p in params), text, inner.place(unit.span))

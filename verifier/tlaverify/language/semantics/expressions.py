@@ -69,7 +69,7 @@ class Elaborator(Names):
             symbols = []
             for i, name in enumerate(bind.names):
                 span = bind.name_spans[i] if i < len(bind.name_spans) else bind.span
-                self.check_new(name, inner, span)
+                self.check_bound(name, inner, scope, span)
                 symbol = fresh(name, level=Level.STATE, rigid=False) if flexible else fresh(name)
                 inner = inner.bind(name, Declared(symbol, scope.place(span)))
                 symbols.append(symbol)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
@@ -19,6 +19,21 @@ def file_state(digest: str, resolved: Path) -> str:
 def state_of(path: Path) -> str:
     """The state of ``path`` on the disk: its content and the target of links; "" if it is not readable."""
     return DISK.state(path)
+
+
+def stays_inside(path: Path, folders: Iterable[Path]) -> bool:
+    """Whether a module's path, which may be a link, leads into one of the folders or stays in its project.
+
+    The project is the nearest folder above the path with ``.git`` or ``tlaverify.toml``.  Without one, it is
+    the working directory, if that contains the path.
+    """
+    real = Path(os.path.realpath(path))
+    if any(real.is_relative_to(folder.resolve()) for folder in folders):
+        return True
+    above = (path.parent.resolve() / path.name).parents
+    marked = (f for f in above if (f / ".git").exists() or (f / "tlaverify.toml").exists())
+    project = next(marked, Path.cwd())
+    return real.suffix == ".tla" and project in above and real.is_relative_to(project)
 
 
 class Files:

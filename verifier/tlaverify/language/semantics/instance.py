@@ -12,15 +12,18 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.binders import lambda_, open_lambda
+from tlaverify.kernel.binders import eta, lambda_
 from tlaverify.kernel.declarations import map_terms
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
-from tlaverify.language.semantics.instantiation import ModuleInstance, without_primes
+from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction
+from tlaverify.language.semantics.clashes import imported_names
+from tlaverify.language.semantics.instantiation import ModuleInstance
+from tlaverify.language.semantics.names import anonymous
 from tlaverify.language.semantics.problems import refuse
 from tlaverify.language.semantics.scope import (
+    Ambiguous,
     Broken,
     Defined,
     Entry,
@@ -28,13 +31,11 @@ from tlaverify.language.semantics.scope import (
     InstanceEntry,
     Interpreted,
     Meaning,
-    ModuleEntry,
     Scope,
     Statement,
     Text,
     Unsupported,
 )
-from tlaverify.language.semantics.unfold import CannotUnfold, expand_all
 from tlaverify.language.syntax import ast
 
 if TYPE_CHECKING:
@@ -47,21 +48,8 @@ def instantiate(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> tuple[
         elab.check_new(node.name, scope, node.span)
     work = _Instance(elab, node, scope)
     members = work.members()
-    added: dict[str, Entry] = {}
-    if node.name is not None:
-        added[node.name] = InstanceEntry(node.name, node.module, work.params, members, node.local)
-    else:
-        for name, entry in members.items():
-            old = scope.lookup(name)
-            if old is None:
-                added[name] = entry
-            elif isinstance(entry, Unsupported) or isinstance(old, Unsupported):
-                continue
-            elif not same_meaning(old, entry) and sort_of(old) != sort_of(entry):
-                # If a name has two definitions, the first one is used, as by the TLA+ tools.
-                elab.check_new(name, scope, node.span)
     try:
-        new = scope.with_definitions(work.definitions, work.infos).bind_all(added)
+        new = scope.with_definitions(work.definitions, work.infos)
     except ValueError:  # two different operators would have the same symbol
         raise refuse(
             "redefinition",
@@ -70,52 +58,37 @@ def instantiate(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> tuple[
             node.span,
             hints=("name one of the two: `I == INSTANCE ...`",),
         ) from None
+    added = work.names(members, new)
+    new = new.bind_all(added)
     elab.within(new)
     return new, added
 
 
 def instantiate_in_let(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> Scope:
-    """Elaborate an INSTANCE in a LET.  Its names represent fully expanded operators."""
+    """Elaborate an INSTANCE in a LET.  Its copies are expanded where they are used."""
     if node.name is not None:
         elab.check_new(node.name, scope, node.span)
-    work = _Instance(elab, node, scope)
-    members = _Inlined(work, node, scope)
-    if node.name is not None:
-        return scope.bind(node.name, InstanceEntry(node.name, node.module, work.params, members, True))
-    return scope.bind_all({n: members[n] for n in members if scope.lookup(n) is None})
-
-
-def same_meaning(a: Entry, b: Entry) -> bool:
-    """Whether two entries with one name have the same meaning, so that the name may be imported twice."""
-    if a is b:
-        return True
-    if isinstance(a, Defined) and isinstance(b, Defined):
-        return a.definition.symbol == b.definition.symbol
-    if isinstance(a, Interpreted) and isinstance(b, Interpreted):
-        return (a.name, a.arity) == (b.name, b.arity)
-    if isinstance(a, FactEntry) and isinstance(b, FactEntry):
-        return (a.module, a.path, a.statement) == (b.module, b.path, b.statement)
-    if isinstance(a, ModuleEntry) and isinstance(b, ModuleEntry):
-        return a.module is b.module
-    return getattr(a, "symbol", None) is not None and getattr(a, "symbol", None) == getattr(b, "symbol", 0)
-
-
-def sort_of(entry: Entry) -> str:
-    """The sort of an entry: definition, declaration, fact ...  Entries with one name must agree in it."""
-    if isinstance(entry, (Defined, Interpreted)):
-        return "definition"
-    return type(entry).__name__
+    work = _Instance(elab, node, scope, in_let=True)
+    elab.require_definitions(work.module.definitions, node.span, scope)
+    return scope.bind_all(work.names(_Inlined(work, work.members()), scope))
 
 
 class _Instance(ModuleInstance):
     """The names that an INSTANCE creates."""
+
+    def names(self, members: Mapping[str, Entry], scope: Scope) -> dict[str, Entry]:
+        """The entries to add to ``scope``, which must have the definitions of the members."""
+        node = self.node
+        if node.name is None:
+            return imported_names(members, scope, node.span)
+        return {node.name: InstanceEntry(node.name, node.module, self.params, members, node.local)}
 
     def members(self) -> dict[str, Entry]:
         """The module's names with the substitution applied."""
         out: dict[str, Entry] = {}
         for name, entry in self.module.exports.items():
             new = self.entry(entry)
-            if new is not None:
+            if new is not None and not name.startswith("MODULE "):
                 out[name] = new
         return out
 
@@ -131,7 +104,7 @@ class _Instance(ModuleInstance):
                 return self.unchanged(entry)
             return Defined(self.definitions[new], self.infos[new], self._text(entry.text), entry.backend)
         if isinstance(entry, Interpreted):
-            return entry if not self.params else None
+            return entry if self.in_let or not self.params else None
         if isinstance(entry, FactEntry):
             try:
                 return self._fact(entry)
@@ -140,18 +113,17 @@ class _Instance(ModuleInstance):
         if isinstance(entry, InstanceEntry):
             inner = {n: e for n, m in entry.members.items() if (e := self.entry(m)) is not None}
             return InstanceEntry(self.prefix + entry.name, entry.module, (*self.params, *entry.params), inner)
-        if isinstance(entry, (Broken, Unsupported)):
+        if isinstance(entry, (Broken, Unsupported, Ambiguous)):
             return entry
         return None
 
     def unchanged(self, entry: Defined) -> Defined:
         """The member for a definition that keeps its symbol."""
-        if self.prefix and self.captures(entry.definition.symbol):
-            entry = replace(
-                entry, info=replace(entry.info, limits=without_primes(entry.info.limits), strict=True)
-            )
+        info = self.without_capture(entry.definition.symbol, entry.info) if self.prefix else entry.info
+        if info is not entry.info:
+            entry = replace(entry, info=info)
         # The text may still mention a parameter that the term has lost, or have an ENABLED of its own.
-        affected = self.values or (self.prefix and self.module.scope.declared)
+        affected = self.values or self.params or (self.prefix and self.module.scope.declared)
         return replace(entry, text=self._text(entry.text)) if affected else entry
 
     def reason(self, error: NotInstantiable) -> str:
@@ -167,7 +139,7 @@ class _Instance(ModuleInstance):
             term = term if before is None else before(term)
             try:
                 self.require_no_capture(term)
-                return self.term(term)
+                return self.inline(self.term(term)) if self.in_let else self.term(term)
             except NotInstantiable as error:
                 message = f"a subexpression cannot be used: {self.reason(error)}"
                 raise refuse("unsupported", message, self.scope, self.node.span) from None
@@ -207,47 +179,35 @@ class _Instance(ModuleInstance):
 class _Inlined(Mapping[str, Entry]):
     """The members of an INSTANCE inside LET.  Each is expanded when it is first needed."""
 
-    def __init__(self, work: _Instance, node: ast.InstanceDef, scope: Scope) -> None:
-        self._work, self._node, self._scope = work, node, scope
+    def __init__(self, work: _Instance, members: Mapping[str, Entry]) -> None:
+        self._work = work
+        self._members = {name: e for name, e in members.items() if not isinstance(e, FactEntry)}
 
     def __getitem__(self, name: str) -> Entry:
-        entry = self._work.module.exports[name]
-        if isinstance(entry, (Interpreted, Broken)):
-            return entry
+        work, entry = self._work, self._members[name]
+        if isinstance(entry, InstanceEntry):
+            return replace(entry, members=_Inlined(work, entry.members))
         if not isinstance(entry, Defined):
-            raise KeyError(name)
-        d, work = entry.definition, self._work
-        unchanged = d.symbol not in work.touched and d.symbol not in work.binding
-        if unchanged and d.symbol in self._scope.definitions:
-            return work.unchanged(entry)
-        if entry.info.strict or work.captures(d.symbol):
+            return entry
+        symbol = entry.definition.symbol
+        unchanged = symbol in work.module.definitions
+        if unchanged and not work.params:
+            return entry
+        if entry.info.strict:
             return Unsupported(name, "an INSTANCE inside LET cannot limit its arguments under ENABLED")
-        own, body = open_lambda(d.operator)
+        own = anonymous(entry.arities)
         try:
-            body = expand_all(body, work.module.scope.definitions)
-        except CannotUnfold as error:
-            if unchanged:
-                return work.unchanged(entry)
-            raise refuse(
-                "unsupported",
-                f"`{name}` uses the recursive operator `{error}`: an INSTANCE inside LET does not support it",
-                self._scope,
-                self._node.span,
-            ) from None
-        try:
-            body = work.term(body)
+            body = work.inline(Apply(symbol, tuple(map(eta, own))))
         except NotInstantiable as error:
             return Unsupported(name, work.reason(error))
-        params = (*work.params, *own)
-        return Meaning(lambda_(params, body) if params else body, len(params))
+        params = (*work.params, *own) if unchanged else own
+        return Meaning(lambda_(params, body) if params else body, len(params), entry.text)
 
     def __iter__(self) -> Iterator[str]:
-        return (
-            n for n, e in self._work.module.exports.items() if isinstance(e, (Defined, Interpreted, Broken))
-        )
+        return iter(self._members)
 
     def __len__(self) -> int:
-        return sum(1 for _ in self)
+        return len(self._members)
 
 
 def put(statement: Statement, values: Mapping[Symbol, Term]) -> Statement:

@@ -1,7 +1,8 @@
 """The terms and definitions of a module after the substitution of an INSTANCE.
 
 The kernel's rule does the substitution (``kernel.instantiation``).  This module prepares terms for it, and
-copies the definitions whose meaning changes.  The other operators keep their symbols.
+copies the definitions whose meaning changes.  The other operators keep their symbols.  All copies are made at
+once, by ``_add_copy``, whether the INSTANCE is in a module, a proof or a LET (ADR 061).
 
 ENABLED, WF_ and SF_ refer to states outside the behaviour.  In those states, the module's variables are still
 independent, even if one expression replaces two of them.  So these operators are expanded first (``unfold``),
@@ -13,16 +14,18 @@ Source: "Specifying Systems", sections 17.5, 17.6 and 17.8.
 from __future__ import annotations
 
 from collections import ChainMap
+from contextlib import suppress
 from dataclasses import replace
+from functools import cache
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.instantiation import BINDS_VARIABLES, Instantiation, NotInstantiable
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import beta, map_children, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, is_builtin_of
 from tlaverify.language.semantics.instance_values import parameter_limits, substituted_values
 from tlaverify.language.semantics.levels import Analysis, info_of
 from tlaverify.language.semantics.problems import refuse
@@ -38,12 +41,16 @@ if TYPE_CHECKING:
 class ModuleInstance:
     """The substitution of one INSTANCE.
 
-    definitions, infos  those of the module, and the copies made so far.
+    definitions, infos  those of the module, and the copies.
+    in_let              the values may mention bound variables, so no copy may leave the LET; see ``inline``.
     touched             the defined symbols that need a copy.
     binding             the operators that may put an argument under ENABLED, if the rule refuses them.
     """
 
-    def __init__(self, elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> None:
+    def __init__(
+        self, elab: Elaborator, node: ast.InstanceDef, scope: Scope, *, in_let: bool = False
+    ) -> None:
+        self.in_let = in_let
         self.node = node
         self.scope = scope
         self.module = _module(node, scope)
@@ -68,13 +75,17 @@ class ModuleInstance:
         except NotInstantiable as error:
             raise refuse("bad-substitution", str(error), scope, node.span) from None
         self.binding = frozenset() if self._rule.renames_variables else self._rule.binding_operators
+        for symbol in own:
+            with suppress(NotInstantiable):  # the error comes again if the definition is used
+                self.copy(symbol)
 
     def _find_touched(self) -> set[Symbol]:
         """The defined symbols whose meaning depends on a replaced parameter.
 
-        If the instance has parameters, each of its operators takes them, so all need a copy.
+        If the instance has parameters, each of its operators takes them, so all need a copy.  In a LET, a
+        LAMBDA takes them instead.
         """
-        if self.params:
+        if self.params and not self.in_let:
             return set(self.definitions)
         users: dict[Symbol, list[Symbol]] = {}
         for symbol, definition in self.definitions.items() if self.values else ():
@@ -119,20 +130,41 @@ class ModuleInstance:
                 raise
         return self._copies[old]
 
-    def captures(self, old: Symbol) -> bool:
-        """Whether the ENABLED in a renamed definition could bind the primed variables of an argument.
+    def inline(self, term: Term) -> Term:
+        """The term with the definitions of the copies in place of their symbols.  Raises NotInstantiable."""
+        copies = set(self._copies.values())
 
-        It must not: "Specifying Systems" gives the variables that it binds new names.
+        @cache
+        def operator(symbol: Symbol) -> Lambda:
+            if self.definitions[symbol].recursive:
+                raise NotInstantiable(f"an INSTANCE inside LET cannot copy the recursive `{symbol.name}`")
+            params, body = open_lambda(self.definitions[symbol].operator)
+            return lambda_(params, expand(body))
+
+        def expand(part: Term) -> Term:
+            out = map_children(part, expand)
+            return beta(operator(out.op), out.args) if isinstance(out, Apply) and out.op in copies else out
+
+        return expand(term)
+
+    def without_capture(self, old: Symbol, info: OperatorInfo) -> OperatorInfo:
+        """``info`` with limits that keep the primed variables of arguments out of a renamed ENABLED.
+
+        It must not bind them: "Specifying Systems" gives the variables that it binds new names.
         """
         if not (old.arity and self._rule.renames_variables and old in self._rule.binding_operators):
-            return False
+            return info
         definitions = self.module.scope.definitions
-        try:
-            body = expand_all(definitions[old].operator, definitions)
-        except CannotUnfold:
-            return True
-        binders = filter(self._rule.binds_parameter, subterms(body))
-        return any(s.kind is Kind.VARIABLE for binder in binders for s in symbols_in(binder))
+        params, body = open_lambda(definitions[old].operator)
+        limits = [Level.CONSTANT] * len(info.limits)
+        with suppress(CannotUnfold):
+            body = expand_all(body, definitions)  # now no LAMBDA or LET hides where an argument goes
+            binders = list(filter(self._rule.binds_parameter, subterms(body)))
+            if not any(s.kind is Kind.VARIABLE for binder in binders for s in symbols_in(binder)):
+                return info
+            primed = {v for binder in binders for part in subterms(binder) for v in _primed_by(part)}
+            limits[-old.arity :] = [Level.CONSTANT if p in primed else Level.STATE for p in params]
+        return replace(info, limits=tuple(map(min, info.limits, limits)), strict=True)
 
     def require_no_capture(self, part: Term) -> None:
         """Raises NotInstantiable if a selector could put an argument under a renamed ENABLED."""
@@ -142,17 +174,15 @@ class ModuleInstance:
     def _add_copy(self, old: Symbol) -> None:
         d = self.module.scope.definitions[old]
         arity = len(self.params) + len(d.params)
-        name, scope = self.prefix + old.name, f"{self.scope.origin}/{old.scope}"
+        origin = "LET" if self.in_let else self.scope.origin
+        name, scope = self.prefix + old.name, f"{origin}/{old.scope}"
         if d.recursive:  # its body needs the new symbol
             symbol = Symbol(name, Kind.DEFINED, arity, max(old.level, self._rule.top_level), scope)
             self._copies[old] = symbol
             info = self.infos[old]
             limits, leibniz = self.limits + info.limits, (False,) * len(self.params) + info.leibniz
-            if self.captures(old):
-                info, limits = replace(info, strict=True), without_primes(limits)
-            self.infos[symbol] = replace(
-                info, level=symbol.level, weights=(True,) * arity, limits=limits, leibniz=leibniz
-            )
+            info = replace(info, level=symbol.level, weights=(True,) * arity, limits=limits, leibniz=leibniz)
+            self.infos[symbol] = self.without_capture(old, info)
         # Under ENABLED, an argument that depends on the state would be instantiated with the operator.  So a
         # copy of ``Fair(p) == WF_v(A(p))`` takes constants only.
         constant = old in self.binding and not d.recursive and not any(p.arity for p in d.params)
@@ -165,22 +195,24 @@ class ModuleInstance:
             given = (Level.CONSTANT,) * len(own) if constant else self.infos[old].limits
             limits = tuple(map(min, info.limits, self.limits + given))
             strict = constant or self.infos[old].strict
-            if self.captures(old):
-                strict, limits = True, without_primes(limits)
             if self.params:  # an expanded ENABLED takes them for constants
                 used = symbols_in(d.body, self.module.scope.definitions)
                 strict = strict or any(s.name in BINDS_VARIABLES for s in used)
-            self.infos[self._copies[old]] = replace(info, limits=limits, strict=strict)
+            info = replace(info, limits=limits, strict=strict)
+            self.infos[self._copies[old]] = self.without_capture(old, info)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
             symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, place=d.place
         )
 
 
-def without_primes(limits: tuple[Level, ...]) -> tuple[Level, ...]:
-    """The limits that keep primes away from arguments.  STATE means that the operator may prime one."""
-    lower = {Level.ACTION: Level.STATE, Level.STATE: Level.CONSTANT}
-    return tuple(lower.get(limit, limit) for limit in limits)
+def _primed_by(term: Term) -> frozenset[Symbol]:
+    """The free variables that the outermost operator of an expanded term may read in another state."""
+    if is_builtin_of(term, ("[]_", "<<>>_")):
+        return term.args[1].free
+    if is_builtin_of(term, ("WF_", "SF_")):
+        return term.args[0].free
+    return term.free if is_builtin_of(term, ("'", "UNCHANGED", "\\cdot", "-+->")) else frozenset()
 
 
 def _module(node: ast.InstanceDef, scope: Scope) -> ModuleInfo:

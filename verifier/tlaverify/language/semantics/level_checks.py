@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.kernel.binders import inline_first
@@ -49,6 +49,13 @@ class LevelChecks:
                 scope,
                 span,
             )
+
+    def require_definitions(self, symbols: Iterable[Symbol], span: ast.Span, scope: Scope) -> None:
+        """Refuse a defined symbol that the scope does not know: another operator could get that symbol."""
+        for symbol in symbols:
+            if symbol.kind is Kind.DEFINED and symbol not in scope.operators:
+                message = f"this uses `{symbol.name}`, whose definition is not known here"
+                raise refuse("unsupported", message, scope, span)
 
     def limited_arguments(self, term: Term) -> Iterator[tuple[Symbol, Term, Level]]:
         """Each argument of an operator with strict limits in ``term``, with the operator and the limit."""

@@ -1,4 +1,8 @@
-"""Load a module with all modules that it EXTENDS or INSTANCEs."""
+"""Load a module with all modules that it EXTENDS or INSTANCEs.
+
+A program has one module for each name.  Whichever file names it, it is searched for in TLC's order: in the
+main module's folder, in the roots, in the library, and after the end of the main module (ADR 060).
+"""
 
 from __future__ import annotations
 
@@ -6,21 +10,22 @@ import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
-from functools import cache
+from functools import cache, lru_cache
 from importlib import resources
 from pathlib import Path
 from typing import Final
-from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, Severity, error_at
 from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import DISK, Files, file_state
+from tlaverify.language.semantics.clashes import COPY
+from tlaverify.language.semantics.copies import differences, with_copies
+from tlaverify.language.semantics.files import DISK, Files, file_state, stays_inside
 from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.problems import did_you_mean, refuse
 from tlaverify.language.semantics.program import InstanceUnit, ModuleInfo, Program
-from tlaverify.language.semantics.scope import Scope
+from tlaverify.language.semantics.scope import Scope, place_of
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import appended_modules, blank
 from tlaverify.language.syntax.parse import parse_module
@@ -28,31 +33,43 @@ from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import Source
 
 _THEOREM: Final = re.compile(r"\b(THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
+_NAME: Final = re.compile(r"\w*[A-Za-z]\w*", re.ASCII)
 _UNREAD: Final = ("fix the module, or move it to a file of its own",)
 _RENAME: Final = ("rename or remove one of them",)
+_BUILT_IN: Final = frozenset({"Naturals", "Integers", "Sequences"})
+"""TLC and tlapm both ignore how a project's module of such a name defines the standard operators."""
+_IN_TLC: Final = _BUILT_IN | {
+    "Reals",
+    "FiniteSets",
+    "Bags",
+    "RealTime",
+    "TLC",
+    "TLCExt",
+    "Json",
+    "Randomization",
+    "Toolbox",
+}
+"""The library modules that TLC finds whatever its class path is."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Needs:
-    """Everything that a module's meaning depends on besides its text.
+class _Reading:
+    """A project's module that is being read, or has been.
 
-    file     the module's path with links resolved.
-    modules  the modules that it depends on, in the order in which they are read, with their files (None for
-             library modules).
-    states   the states of all paths that were checked for these files and its own.
+    found  for each module that it names, the place of the name and the result of the search.
     """
 
-    file: Path
-    modules: Mapping[ModuleInfo, Path | None]
-    states: Mapping[Path, str]
+    name: str
+    source: Source
+    found: dict[str, tuple[ast.Span, ModuleInfo]] = field(default_factory=dict)
 
 
 class KnownModules:
     """A cache of modules.  Pass it to all loads of a run or session, so that each module is read only once.
 
     The meaning of a library module is always the same, because it can use library modules only.  The meaning
-    of another module depends on its text and on the files that are found for the names in it.  So it is
-    cached by its path and the roots, and reused only if the same files would be found (``_Loader._reuse``).
+    of another module depends on its text and on the modules that are found for the names in it.  So it is
+    reused only if the search gives the same modules again.
     For each file, only the last reading is kept.
     parsed  syntax trees of texts that were parsed in advance, until their modules are loaded.
     """
@@ -60,8 +77,8 @@ class KnownModules:
     def __init__(self) -> None:
         self.paths = library_modules()
         self.library: dict[str, ModuleInfo] = {}
-        self.files: dict[tuple[str, tuple[str, ...]], ModuleInfo] = {}
-        self.needs: WeakKeyDictionary[ModuleInfo, _Needs] = WeakKeyDictionary()
+        self.files: dict[tuple[Path, tuple[Path, ...]], tuple[str, _Reading, ModuleInfo]] = {}
+        self.with_copies = lru_cache(32)(with_copies)
         self.parsed: dict[Source, ast.Module] = {}
 
 
@@ -78,7 +95,7 @@ def load_module(
     path_or_name  a file ``.../M.tla``, or a module's name, which is searched for in ``roots`` and then in the
                   package library.
     roots         folders that are searched for extended and instantiated modules, after the folder of the
-                  file that names them and before the package library.
+                  main module and before the package library.
     known         the modules of earlier loads; new ones are added to it.
     files         the access to module files; no other files are read.
     refused       accept errors in theorems; the program's ``refused`` contains them.
@@ -90,16 +107,7 @@ def load_module(
     main = loader.with_appended(loader.main(path_or_name))
     program = Program(loader.by_name(), main, loader.states, tuple(loader.unread))
     _refuse_namesakes(program.modules.values())
-    others = (top for top in program.modules.values() if not (top.library or top is main))
-    if loader.hidden and any(m.theorems for top in others for m in top.with_nested):
-        # these theorems are checked when their own module is read, which may then see the other module
-        used, other = loader.hidden[0]
-        raise error_at(
-            "module-name",
-            f"two different modules are called {used.name}: this one, and one in {other}",
-            used.source.place(used.node.span),
-            hints=_RENAME,
-        )
+    loader.require_same_alone(main)
     if program.refused and not refused:
         raise DiagnosticError(program.refused)
     return program
@@ -116,7 +124,7 @@ def _refuse_namesakes(modules: Iterable[ModuleInfo]) -> None:
 
 
 def own_folders(file: Path) -> tuple[Path, ...]:
-    """The folders that are searched first for the modules that a file names.
+    """The folders that are searched first for modules if the file holds the main module.
 
     The Toolbox copies a specification into ``Spec.toolbox/Model`` before each run.  These copies may be out
     of date, so the folder of the originals comes first.
@@ -138,46 +146,28 @@ def library_modules() -> Mapping[str, str]:
     }
 
 
-@dataclass(frozen=True, slots=True)
-class _Reading:
-    """A module that is being read; ``modules`` and ``states`` as in ``_Needs``, up to now."""
-
-    name: str
-    library: bool
-    modules: dict[ModuleInfo, Path | None] = field(default_factory=dict)
-    states: dict[Path, str] = field(default_factory=dict)
-
-
 class _Loader:
-    """The modules of one call of ``load_module``.
-
-    mixed  a name led to a module that had already been read under another path.  From then on, the result
-           depends on the order of reading, so modules are not cached.
-    hidden  modules that were used in place of a different one of the same name, with the file of that one.
-    """
+    """The modules of one call of ``load_module``."""
 
     def __init__(self, roots: Sequence[Path], known: KnownModules, files: Files) -> None:
-        self._roots = [Path(r) for r in roots]
+        self._roots = tuple(map(Path, roots))
+        self._folders = self._roots
         self._files = files
         self._library = known.paths
-        self._loaded: dict[Path, ModuleInfo] = {}
-        self._from_library = known.library
-        self._known_modules = known
-        self._used: dict[str, None] = {}
+        self._known = known
+        self._loaded: dict[str, ModuleInfo] = {}
+        self._appended_names: set[str] = set()
+        self._used: dict[str, ModuleInfo] = {}
         self._stack: list[_Reading] = []
-        self._mixed = False
-        self.hidden: list[tuple[ModuleInfo, str]] = []
         self.states: dict[Path, str] = {}
         self.unread: list[Diagnostic] = []
 
     def main(self, path_or_name: str | Path) -> ModuleInfo:
         text = str(path_or_name)
-        if isinstance(path_or_name, Path) or text.endswith(".tla") or "/" in text:
-            return self._file(Path(path_or_name), None)
-        for root in self._roots:
-            candidate = root / f"{text}.tla"
-            if self._is_file(candidate):
-                return self._file(candidate, None)
+        is_path = isinstance(path_or_name, Path) or text.endswith(".tla") or "/" in text
+        if path := Path(text) if is_path else self._search(text):
+            self._folders = (*own_folders(path), *self._roots)
+            return self._file(path)
         if text in self._library:
             return self._library_module(text)
         raise DiagnosticError(
@@ -193,10 +183,9 @@ class _Loader:
         """The main module with the later modules of its file: those that it uses or that have theorems."""
         if main.library or main.source.text.count("MODULE") < 2:
             return main
-        file = _real(main.path)
 
         def appended() -> tuple[ModuleInfo, ...]:
-            return tuple(m for key, m in self._loaded.items() if key.parent == file)
+            return tuple(m for m in self._loaded.values() if m.path == main.path and m is not main)
 
         used = len(appended())
         for name, text in appended_modules(main.source):
@@ -204,8 +193,8 @@ class _Loader:
                 self._read_unused(name, text, (main, *appended()))
         if not appended():
             return main
-        self._loaded[file] = replace(main, appended=appended(), before=used)
-        return self._loaded[file]
+        self._loaded[main.name] = replace(main, appended=appended(), before=used)
+        return self._loaded[main.name]
 
     def _read_unused(self, name: str, text: Source, known: Sequence[ModuleInfo]) -> None:
         """Read an appended module that is not in ``known``.
@@ -214,7 +203,7 @@ class _Loader:
         continues.
         """
         source = known[0].source
-        before, hidden = dict(self._loaded), len(self.hidden)
+        before = dict(self._loaded)
         line = text.text.count("\n", 0, text.text.index("MODULE")) + 1
         try:
             node = parse_module(text)
@@ -223,10 +212,9 @@ class _Loader:
                 return
             if name in {*self._library, *(m.name for top in before.values() for m in top.with_nested)}:
                 raise error_at("module-name", "another module has its name", source.place(node.span))
-            info = self._appended(name, source)
-            _refuse_namesakes((*known, *filter(None, (info,))))
+            _refuse_namesakes((*known, self._read_appended(node, source)))
         except DiagnosticError as error:
-            self._loaded, self.hidden = before, self.hidden[:hidden]
+            self._loaded = before
             place = Annotation(Place(source.path, line, 1, line, 1))
             message = f"the theorems of module {name} are not checked: it cannot be read"
             notes = tuple(d.message for d in error.diagnostics[:1])
@@ -244,209 +232,175 @@ class _Loader:
 
     def by_name(self) -> dict[str, ModuleInfo]:
         """All modules by name; a library module hidden by a file of the same name is ``library:M``."""
-        out = {info.name: info for info in self._loaded.values()}
-        for name in self._used:
-            info = self._from_library[name]
-            out[name if name not in out else f"library:{name}"] = info
-        return out
+        library = {f"library:{name}" if name in self._loaded else name: m for name, m in self._used.items()}
+        return self._loaded | library
+
+    def require_same_alone(self, main: ModuleInfo) -> None:
+        """Refuse a module with theorems that would use other modules if it were the main module.
+
+        That is how its theorems are checked, so they would be cited with another meaning.
+        """
+        for module in self._loaded.values():
+            if module.path == main.path or not any(m.theorems for m in module.with_nested):
+                continue
+            if Path(module.path).parent == Path(main.path).parent and not self._appended_names:
+                continue
+            alone = _Loader(self._roots, self._known, self._files)
+            try:
+                alone.with_appended(alone.main(Path(module.path)))
+            except DiagnosticError:
+                continue  # then none of its theorems counts as proved
+            finally:
+                self.states.update(alone.states | self.states)
+            here = self.by_name()
+            for name, other in alone.by_name().items():
+                used = here.get(name, other)
+                if used.source.text != other.source.text:
+                    note = f"the theorems of {module.name} are checked with the second one"
+                    raise _two_modules(name, used.place, other.place, note)
 
     def _find(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
         """The module named in the text of ``scope``, recorded as a dependency of the module being read."""
-        info = self._found(name, span, scope)
-        if self._stack:
-            reading = self._stack[-1]
-            needs = self._known_modules.needs.get(info)
-            if needs is not None:
-                reading.modules.update((m, k) for m, k in needs.modules.items() if m not in reading.modules)
-                reading.states.update(needs.states)
-            reading.modules.setdefault(info, None if needs is None else needs.file)
+        if scope.library:  # it can use library modules only, because its theorems are about those
+            return self._library_module(name)
+        info = self._own_module(name, span, scope)
+        if info is None and name in self._library:
+            info = self._library_with_copies(name, span, scope)
+        if info is None:
+            known = {module for folder in self._folders for module in self._files.modules(folder)}
+            hint = "its folder can be named with -I, or as a root in the configuration"
+            hints = did_you_mean(name, {*known, *self._library}) or (hint,)
+            raise refuse("missing-module", f"there is no module {name}", scope, span, hints=hints)
+        self._stack[-1].found[name] = span, info
         return info
 
-    def _found(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
-        stack = [(r.name, r.library) for r in self._stack]
-        if (name, scope.library) in stack:
-            chain = [n for n, _ in stack[stack.index((name, scope.library)) :]] + [name]
-            raise refuse(
-                "cyclic-module", f"module {name} depends on itself: {' -> '.join(chain)}", scope, span
-            )
-        if not scope.library:
-            for folder in (*own_folders(Path(scope.source.path)), *self._roots):
-                candidate = folder / f"{name}.tla"
-                if self._is_file(candidate):
-                    self._stay_inside(candidate, folder, span, scope)
-                    return self._file(candidate, name)
-                if name not in self._library and (appended := self._appended(name, scope.source)) is not None:
-                    return appended
-        # A library module can use library modules only, because its theorems are about those.
-        if name in self._library:
-            if (name, True) in stack:
-                raise refuse("cyclic-module", f"library module {name} depends on itself", scope, span)
-            return self._library_module(name)
-        folders = (Path(scope.source.path).parent, *self._roots)
-        known = {module for folder in folders for module in self._files.modules(folder)}
-        raise refuse(
-            "missing-module",
-            f"there is no module {name}",
-            scope,
-            span,
-            hints=did_you_mean(name, {*known, *self._library})
-            or ("its folder can be named with -I, or as a root in the configuration",),
-        )
+    def _own_module(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo | None:
+        """The project's module of this name, if it has one."""
+        stack = [reading.name for reading in self._stack]
+        if name in stack:
+            chain = " -> ".join([*stack[stack.index(name) :], name])
+            raise refuse("cyclic-module", f"module {name} depends on itself: {chain}", scope, span)
+        path = self._search(name)
+        if path is None:
+            return None if name in _IN_TLC else self._appended(name)
+        if not stays_inside(path, self._folders):
+            message = f"{path.name} is a link that points outside the project"
+            hint = "add the folder that it leads to as a root, with -I"
+            raise refuse("outside-roots", message, scope, span, hints=(hint,))
+        return self._loaded.get(name) or self._file(path)
 
-    def _appended(self, name: str, source: Source) -> ModuleInfo | None:
-        """The module of this name that follows the first one in the same file, where TLC finds it, too."""
-        own = next((text for other, text in appended_modules(source) if other == name), None)
-        if own is None:
-            return None
-        self._mixed = True  # the cache has one module for each file
-        key = _real(source.path) / name
-        known = next((m for m in self._loaded.values() if m.name == name), None)
-        if known is None:
-            known = self._loaded[key] = self._elaborate(parse_module(own), source, name, False)[0]
-        elif key not in self._loaded:
-            self.hidden.append((known, source.path))
+    def _search(self, name: str) -> Path | None:
+        for folder in self._folders:
+            path = folder / f"{name}.tla"
+            if path not in self.states:
+                self.states[path] = self._files.state(path)
+            if self._files.is_file(path):
+                return path
+        return None
+
+    def _appended(self, name: str) -> ModuleInfo | None:
+        """The module of this name after the end of a module that is being read.
+
+        TLC looks in the main file only.  But the proof for such a file is in a module that extends it.
+        """
+        known = self._loaded.get(name)
+        for source in (r.source for r in self._stack if r.source.text.count("MODULE") > 1):
+            text = next((text for other, text in appended_modules(source) if other == name), None)
+            if text is None:
+                continue
+            if known is None:
+                return self._read_appended(parse_module(text), source)
+            if known.path != source.path and (node := parse_module(text)) != known.node:
+                places = known.place, source.place(node.span)
+                raise _two_modules(name, *places, "a program has one module for each name")
+            break
         return known
 
-    def _is_copy(self, path: Path, known: ModuleInfo) -> bool:
-        """Whether the file and all its dependencies have the same texts as ``known`` and its dependencies."""
-        if self._files.read(path).text != known.source.text:
-            return False
-
-        def texts(file: Path) -> dict[str, tuple[bool, str]] | None:
-            loader = _Loader(self._roots, self._known_modules, self._files)
-            try:
-                loader.main(file)
-            except DiagnosticError:
-                return None
-            for other in loader.states:
-                self._is_file(other)  # this load depends on those files, too
-            modules = loader.by_name().items()
-            return None if loader.hidden else {name: (m.library, m.source.text) for name, m in modules}
-
-        own = texts(path)
-        return own is not None and own == texts(Path(known.path))
-
-    def _stay_inside(self, candidate: Path, folder: Path, span: ast.Span, scope: Scope) -> None:
-        real = candidate.resolve()
-        allowed = [folder.resolve(), *(r.resolve() for r in self._roots)]
-        if not any(real.is_relative_to(root) for root in allowed):
-            raise refuse(
-                "outside-roots",
-                f"{candidate.name} is a link that points outside the roots",
-                scope,
-                span,
-                hints=("add the folder that it leads to as a root, with -I",),
-            )
-
-    def _is_file(self, candidate: Path) -> bool:
-        if candidate not in self.states:
-            self.states[candidate] = self._files.state(candidate)
-        if self._stack:
-            self._stack[-1].states[candidate] = self.states[candidate]
-        return self._files.is_file(candidate)
-
-    def _file(self, path: Path, name: str | None) -> ModuleInfo:
-        key = _real(path)
-        # If several files contain modules of one name, the first one found is always used.
-        known = self._loaded.get(key) or next((m for m in self._loaded.values() if m.name == name), None)
-        if known is not None:
-            self._mixed = self._mixed or known.path != str(path)
-            if key not in self._loaded and not self._is_copy(path, known):
-                self.hidden.append((known, str(path)))
-            return known
-        again = self._reuse(path, key)
-        if again is not None:
-            return again
-        source = self._files.read(path)
-        self.states[path] = file_state(source.digest, key)
-        node = self._known_modules.parsed.pop(source, None) or parse_readable(source)
-        wanted = name if name is not None else path.stem
-        if node.name != wanted:
-            raise error_at(
-                "module-name",
-                f"the file {path.name} holds module {node.name}, not {wanted}",
-                source.place(node.span),
-                "this module",
-                (f"rename the file to {node.name}.tla or the module to {wanted}",),
-            )
-        # A file may hide a library module.  Its symbols must differ from those of the library.
-        origin = f"{node.name} (file)" if node.name in self._library else node.name
-        info, reading = self._elaborate(node, source, origin, False)
-        self._loaded[key] = info
-        if not self._mixed:
-            self._known_modules.files[self._place(path)] = info
-            states = {**reading.states, path: self.states[path]}
-            self._known_modules.needs[info] = _Needs(key, reading.modules, states)
+    def _read_appended(self, node: ast.Module, source: Source) -> ModuleInfo:
+        info = self._elaborate(node, _Reading(node.name, source))
+        if node.name in self._library:
+            for ours, own, _ in differences([(self._library_module(node.name), info)]):
+                note = f"they differ in `{ours.symbol.name}`, and a tool's library decides which one it reads"
+                raise _two_modules(node.name, place_of(own), ours.place, note)
+        self._appended_names.add(node.name)
+        self._loaded[node.name] = info
         return info
 
-    def _place(self, path: Path) -> tuple[str, tuple[str, ...]]:
-        """The cache key of a module file: its path and the search roots, which determine its dependencies."""
-        return str(path), tuple(map(str, self._roots))
-
-    def _reuse(self, path: Path, key: Path) -> ModuleInfo | None:
-        """The module in the file ``path`` from an earlier load, if a new load would give the same result.
-
-        It would not if a file has changed, or if this load uses another module for one of the names.
-        """
-        info = self._known_modules.files.get(self._place(path))
-        if info is None or self._mixed:
-            return None
-        needs = self._known_modules.needs[info]
-        if needs.file != key:
-            return None
-        if any((self.states.get(p) or self._files.state(p)) != state for p, state in needs.states.items()):
-            return None
-        modules = {**needs.modules, info: key}
-        taken = {r.name for r in self._stack} | {m.name for m in self._loaded.values()}
-        for module, file in modules.items():
-            here = None if file is None else self._loaded.get(file, None if module.name in taken else module)
-            if file is not None and here is not module:
-                return None
-        for module, file in modules.items():
-            if file is None:
-                self._use(module)
-            else:
-                self._loaded[file] = module
-        self.states.update(needs.states)
+    def _file(self, path: Path) -> ModuleInfo:
+        info = self._reuse(path) or self._read(path)
+        self._loaded[info.name] = info
         return info
 
-    def _library_module(self, name: str) -> ModuleInfo:
-        known = self._from_library.get(name)
-        if known is not None:
-            self._use(known)
-            return known
-        text = (
-            resources.files("tlaverify.language.library").joinpath(f"{name}.tla").read_text(encoding="utf-8")
-        )
-        source = Source(self._library[name], text)
-        info, _ = self._elaborate(parse_module(source), source, name, True)
-        self._from_library[name] = info
-        self._use(info)
+    def _read(self, path: Path) -> ModuleInfo:
+        source, name = self._files.read(path), path.stem
+        self.states[path] = file_state(source.digest, Path(os.path.realpath(path)))
+        node = self._known.parsed.pop(source, None) or parse_readable(source)
+        if node.name != name and not _NAME.fullmatch(name):
+            message = f"the file {path.name} holds module {node.name}"
+            hint = f"rename the file to {node.name}.tla"
+            raise error_at("module-name", message, source.place(node.span), "this module", (hint,))
+        reading = _Reading(name, source)
+        info = self._elaborate(replace(node, name=name), reading)  # as in tlapm, the file's name counts
+        if node.name != name:
+            info = replace(info, header=node.name)
+        self._known.files[path, self._roots] = self.states[path], reading, info
         return info
 
-    def _use(self, info: ModuleInfo) -> None:
-        """Add a library module and its dependencies to the modules of this load."""
-        if info.name not in self._used:
-            self._used[info.name] = None
-            instances = [u.module for u in info.units if isinstance(u, InstanceUnit)]
-            for name in (*info.extends, *instances):
-                if name in self._from_library:
-                    self._use(self._from_library[name])
+    def _reuse(self, path: Path) -> ModuleInfo | None:
+        """The module in the file from an earlier load, if a new load would give the same result."""
+        if (path, self._roots) not in self._known.files:
+            return None
+        state, before, info = self._known.files[path, self._roots]
+        if state != (self.states.get(path) or self._files.state(path)):
+            return None
+        self.states[path] = state
+        self._stack.append(_Reading(info.name, info.source))
+        try:
+            same = all(self._find(name, span, info.scope) is m for name, (span, m) in before.found.items())
+        finally:
+            self._stack.pop()
+        return info if same else None
 
-    def _elaborate(
-        self, node: ast.Module, source: Source, origin: str, library: bool
-    ) -> tuple[ModuleInfo, _Reading]:
-        reading = _Reading(node.name, library)
+    def _elaborate(self, node: ast.Module, reading: _Reading) -> ModuleInfo:
+        origin = node.name + COPY if node.name in self._library else node.name
+        built_in = self._library_module(node.name) if node.name in _BUILT_IN else None
         self._stack.append(reading)
         try:
-            return elaborate_module(node, source, self._find, origin, library), reading
+            return elaborate_module(node, reading.source, self._find, origin, False, built_in=built_in)
         finally:
             self._stack.pop()
 
+    def _library_with_copies(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
+        """A library module, with the project's copies of the modules that it uses."""
+        info = self._library_module(name)
+        # A project's module may build on a library module that uses the original of its name.
+        skipped = {name, *(reading.name for reading in self._stack)}
+        originals = (m for m in self._dependencies(info).values() if m.name not in skipped)
+        copies = tuple((m, own) for m in originals if (own := self._own_module(m.name, span, scope)))
+        return self._known.with_copies(info, copies) if copies else info
 
-def _real(path: str | Path) -> Path:
-    """The path with links resolved.  Unlike ``Path.resolve``, it accepts a link that leads to itself."""
-    return Path(os.path.realpath(path))
+    def _library_module(self, name: str) -> ModuleInfo:
+        if name not in self._known.library:
+            file = resources.files("tlaverify.language.library").joinpath(f"{name}.tla")
+            source = Source(self._library[name], file.read_text(encoding="utf-8"))
+            self._known.library[name] = elaborate_module(parse_module(source), source, self._find, name, True)
+        if name not in self._used:
+            self._used |= self._dependencies(self._known.library[name])
+        return self._used[name]
+
+    def _dependencies(self, info: ModuleInfo) -> dict[str, ModuleInfo]:
+        """A library module and all that it uses, each after those that it uses."""
+        found: dict[str, ModuleInfo] = {}
+        for name in (*info.extends, *(u.module for u in info.units if isinstance(u, InstanceUnit))):
+            if name not in found:
+                found |= self._dependencies(self._known.library[name])
+        return found | {info.name: info}
+
+
+def _two_modules(name: str, first: Place | None, second: Place | None, note: str) -> DiagnosticError:
+    marks = tuple(map(Annotation, filter(None, (first, second)), ("this one", "and this one")))
+    message = f"two different modules are called {name}"
+    return DiagnosticError([Diagnostic("module-name", message, marks, notes=(note,), hints=_RENAME)])
 
 
 def _nowhere(message: str, hints: tuple[str, ...]) -> Diagnostic:

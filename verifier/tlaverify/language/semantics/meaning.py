@@ -16,11 +16,11 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
-from tlaverify.language.semantics.readings import original_name
 
 DIGITS: Final = 24
 """The number of hexadecimal digits of a digest (96 bits of a sha256)."""
 
+_ASSERT: Final = re.compile(r"(.*/)?TLC (\w+!)*Assert")  # also a copy that an INSTANCE has made
 _POSITION: Final = re.compile(r" at line \d+, column \d+")
 
 _Lookup = Callable[[Symbol], Definition | None]
@@ -180,7 +180,7 @@ class _Writer:
 def _without_position(call: Apply) -> tuple[Term, ...]:
     """The arguments, without the line and column that PlusCal writes into the message of an Assert."""
     message = call.args[-1] if call.args else None
-    if not isinstance(message, Str) or original_name(call.op) != ("TLC", "Assert"):
+    if not isinstance(message, Str) or not _ASSERT.fullmatch(f"{call.op.scope} {call.op.name}"):
         return call.args
     return (*call.args[:-1], Str(_POSITION.sub("", message.value)))
 

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import fields, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Definition, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
 from tlaverify.language.semantics import statements
+from tlaverify.language.semantics.clashes import imported_names
 from tlaverify.language.semantics.definitions import define_operator, run_units
 from tlaverify.language.semantics.expressions import Elaborator
-from tlaverify.language.semantics.instance import instantiate, same_meaning, sort_of
+from tlaverify.language.semantics.instance import instantiate
+from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.problems import already_reported, refuse
 from tlaverify.language.semantics.program import (
     AssumedUnit,
@@ -28,6 +30,7 @@ from tlaverify.language.semantics.program import (
 )
 from tlaverify.language.semantics.scope import (
     ANY_NAME,
+    Ambiguous,
     Broken,
     Defined,
     Entry,
@@ -41,6 +44,7 @@ from tlaverify.language.semantics.scope import (
 )
 from tlaverify.language.semantics.table import Table
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
 
 if TYPE_CHECKING:
     from tlaverify.language.syntax.source import Source
@@ -58,6 +62,7 @@ def elaborate_module(
     library: bool,
     outer: Scope | None = None,
     around: set[str] | None = None,
+    built_in: ModuleInfo | None = None,
 ) -> ModuleInfo:
     """Elaborate a module.
 
@@ -65,6 +70,7 @@ def elaborate_module(
     origin  the ``scope`` of its symbols; it must be different for different modules.
     outer   for a nested module, the scope at its place.
     around  the names of the modules in the file so far; this function adds to it.
+    built_in  a library module whose operators replace the definitions of their names in this one.
 
     A theorem whose statement has errors is left out, and added to the module's ``refused``.  For other
     errors, it raises DiagnosticError with all of them.
@@ -83,6 +89,7 @@ def elaborate_module(
     else:
         scope = replace(outer, module=node.name, source=source, origin=origin, library=library)
     work = _Module(node, scope, find, outer, {node.name} if around is None else around)
+    work.built_in = built_in
     return work.run()
 
 
@@ -90,30 +97,15 @@ def _line(problem: Diagnostic) -> int:
     return problem.annotations[0].place.line if problem.annotations else 0
 
 
-def _instances(node: ast.Module) -> Iterator[ast.InstanceDef]:
-    """The INSTANCEs in the LETs and proofs of a module, including its nested modules."""
-    stack: list[object] = [u.substitutions if isinstance(u, ast.InstanceDef) else u for u in node.units]
-    names: dict[type, list[str]] = {}
-    while stack:
-        item = stack.pop()
-        if isinstance(item, ast.InstanceDef):
-            yield item
-            stack.append(item.substitutions)
-        elif isinstance(item, tuple):
-            stack.extend(reversed(item))
-        elif isinstance(item, ast.Node) and not isinstance(item, ast.Span):
-            kind = type(item)
-            if kind not in names:
-                names[kind] = [f.name for f in reversed(fields(item)) if f.name not in ("span", "name_spans")]
-            stack.extend(getattr(item, n) for n in names[kind])
-
-
-def _nested_names(node: ast.Module) -> Iterator[str]:
-    """The names of all nested modules, at any depth."""
-    for unit in node.units:
-        if isinstance(unit, ast.Module):
-            yield unit.name
-            yield from _nested_names(unit)
+def _inner_instances(node: ast.Module) -> Iterator[tuple[ast.InstanceDef, bool]]:
+    """The INSTANCEs in the LETs and proofs of a module, and whether each is in a LET."""
+    for unit in (u for u in node.units if not isinstance(u, ast.Module)):
+        for part in nodes(unit):
+            if isinstance(part, (ast.LetIn, ast.Define)):
+                in_let = isinstance(part, ast.LetIn)
+                yield from ((u, in_let) for u in part.units if isinstance(u, ast.InstanceDef))
+            elif isinstance(part, ast.Step) and isinstance(part.body, ast.InstanceDef):
+                yield part.body, False
 
 
 def _names_of(unit: ast.Unit) -> tuple[str, ...]:
@@ -142,19 +134,24 @@ class _Module:
         self.problems: list[Diagnostic] = []
         self.refused: list[Diagnostic] = list(node.problems)
         self.local: set[str] = set()
+        self.before_local: dict[str, Entry] = {}  # a clash with a LOCAL INSTANCE is not exported
         self.extended: set[str] = set()
         self.all_extends: dict[str, None] = {}
         self.constants: dict[Symbol, None] = {}
         self.variables: dict[Symbol, None] = {}
         self.assumes: list[FactEntry] = []
         self.at_line: dict[tuple[int, bool], int] = {}
+        self.built_in: ModuleInfo | None = None
+        self.in_let: set[str] = set()
+        self.through_let: set[Symbol] = set()
+        self.scopes: dict[ast.Span, tuple[ast.Unit, Scope]] = {}
 
     def run(self) -> ModuleInfo:
         """Elaborate all units and collect the errors."""
         scope = self.scope
         for name, span in self.node.extends:
             scope = self._extend(name, span, scope)
-        scope = self._inner_instances(scope)
+        scope = self._load_inner_instances(scope)
         units: list[Unit] = []
         try:
             scope, found = run_units(self.node.units, scope, self._unit, self._forward)
@@ -165,10 +162,11 @@ class _Module:
             raise DiagnosticError(sorted(dict.fromkeys((*self.refused, *self.problems)), key=_line))
         inherited = self.outer.names if self.outer is not None else None
         exports = {
-            n: e
+            n: self.before_local.get(n, e)
             for n, e in scope.names.items()
             if n not in self.local
             and not isinstance(e, StepEntry)
+            and not (isinstance(e, ModuleEntry) and e.module.outer is None)
             and (inherited is None or inherited.get(n) is not e or n in self.extended)
         }
         return ModuleInfo(
@@ -188,44 +186,47 @@ class _Module:
             outer=self.outer.module if self.outer is not None else None,
             enclosing=self.outer.declared if self.outer is not None else (),
             refused=tuple(dict.fromkeys(self.refused)),
+            through_let=frozenset(self.through_let),
+            scopes=tuple(self.scopes.values()),
         )
 
     def _known(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
         entry = scope.lookup(f"MODULE {name}")
         if isinstance(entry, Broken):
             raise already_reported()
-        return entry.module if isinstance(entry, ModuleEntry) else self.find(name, span, scope)
+        if isinstance(entry, Ambiguous):
+            raise ambiguous_name(entry, scope.place(span))
+        info = entry.module if isinstance(entry, ModuleEntry) else self.find(name, span, scope)
+        self.through_let |= info.through_let
+        return info
 
-    def _inner_instances(self, scope: Scope) -> Scope:
+    def _load_inner_instances(self, scope: Scope) -> Scope:
         """Load the modules that LETs and proofs instantiate, because their elaboration reads no files."""
         own = sum(isinstance(u, ast.InstanceDef) for u in self.node.units)
-        if self.outer is not None or scope.source.text.count("INSTANCE") <= own:
+        if scope.source.text.count("INSTANCE") <= own:
             return scope
-        nested = set(_nested_names(self.node))
-        for instance in _instances(self.node):
-            key = f"MODULE {instance.module}"
-            if scope.lookup(key) is None and instance.module not in nested:
-                scope = scope.bind(key, ModuleEntry(self.find(instance.module, instance.span, scope)))
-                self.local.add(key)
+        nested = {u.name for u in self.node.units if isinstance(u, ast.Module)}
+        for instance, in_let in _inner_instances(self.node):
+            if in_let:
+                self.in_let.add(instance.module)
+            if instance.module not in nested:
+                scope = self._with_module(self._known(instance.module, instance.span, scope), scope)
         return scope
+
+    def _with_module(self, info: ModuleInfo, scope: Scope) -> Scope:
+        """The scope in which an INSTANCE can name the module."""
+        if info.name in self.in_let:  # a LET cannot add definitions to the scope around it
+            self.through_let.update(s for s in info.definitions if s not in scope.definitions)
+            scope = scope.with_definitions(info.definitions, info.scope.operators)
+        key = f"MODULE {info.name}"
+        return scope if key in scope.names else scope.bind(key, ModuleEntry(info))
 
     def _extend(self, name: str, span: ast.Span, scope: Scope) -> Scope:
         info = self._known(name, span, scope)
-        added: dict[str, Entry] = {}
         self.extended.update(info.exports)
-        for key, entry in info.exports.items():
-            old = scope.lookup(key)
-            if old is None:
-                if not self._redefines_optional(key, entry, info):
-                    added[key] = entry
-            elif not same_meaning(old, entry) and sort_of(old) != sort_of(entry):
-                # If there are two different definitions, the first one is used, as by the TLA+ tools.  Facts
-                # of the second module still refer to its own definition, because the symbols differ.
-                raise refuse(
-                    "redefinition", f"`{key}` of module {name} conflicts with an existing name", scope, span
-                )
-        added[f"MODULE {name}"] = ModuleEntry(info)
-        self.local.add(f"MODULE {name}")
+        scope = self._with_module(info, scope).with_definitions(info.definitions, info.scope.operators)
+        exports = {k: e for k, e in info.exports.items() if not self._redefines_optional(k, e, info)}
+        added = imported_names(exports, scope, span)
         for symbol in info.constants:
             self.constants[symbol] = None
         for symbol in info.variables:
@@ -234,7 +235,6 @@ class _Module:
         self.assumes.extend(a for a in info.assumes if id(a) not in known)
         for other in (*info.all_extends, name):
             self.all_extends[other] = None
-        scope = scope.with_definitions(info.scope.definitions, info.scope.operators)
         scope = scope.bind_all(added)
         seen = set(scope.declared)
         scope = scope.with_declared(s for s in (*info.constants, *info.variables) if s not in seen)
@@ -258,6 +258,7 @@ class _Module:
 
     def _unit(self, unit: ast.Unit, scope: Scope) -> tuple[Scope, Unit | None]:
         self.elab.within(scope)
+        self.scopes[unit.span] = unit, scope
         try:
             return self._dispatch(unit, scope)
         except (DiagnosticError, RecursionError) as error:
@@ -272,6 +273,9 @@ class _Module:
         if isinstance(unit, (ast.OpDef, ast.FnDef)):
             if unit.local:
                 self.local.add(unit.name)
+            if self.built_in is not None and unit.name in self.built_in.exports:
+                scope = scope.with_definitions(self.built_in.definitions, self.built_in.scope.operators)
+                return scope.bind(unit.name, self.built_in.exports[unit.name]), None
             scope, entry = define_operator(self.elab, unit, scope)
             return scope, DefinedUnit(entry.definition, place) if isinstance(entry, Defined) else None
         if isinstance(unit, (ast.ConstantDecl, ast.VariableDecl)):
@@ -407,13 +411,11 @@ class _Module:
         return after, AssumedUnit(unit.name, unit.keyword, term, entry, place)
 
     def _instance(self, unit: ast.InstanceDef, scope: Scope) -> tuple[Scope, Unit]:
-        key = f"MODULE {unit.module}"
-        info = self._known(unit.module, unit.span, scope)
-        scope = scope.bind(key, ModuleEntry(info))
-        self.local.add(key)
+        scope = self._with_module(self._known(unit.module, unit.span, scope), scope)
         new, added = instantiate(self.elab, unit, scope)
         if unit.local:
-            self.local.update(added)
+            self.local.update(name for name in added if name not in scope.names)
+            self.before_local = {n: scope.names[n] for n in added if n in scope.names} | self.before_local
         entry = added.get(unit.name) if unit.name is not None else None
         return new, InstanceUnit(
             entry if isinstance(entry, InstanceEntry) else None, unit.module, scope.place(unit.span)
@@ -440,4 +442,5 @@ class _Module:
             around=self.around,
         )
         self.refused.extend(info.refused)
-        return scope.bind(key, ModuleEntry(info)), NestedUnit(info, scope.place(unit.span))
+        self.through_let |= info.through_let
+        return self._with_module(info, scope), NestedUnit(info, scope.place(unit.span))

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.problems import did_you_mean, refuse
-from tlaverify.language.semantics.scope import Defined, Entry, Scope, Unsupported
+from tlaverify.language.semantics.scope import Ambiguous, Entry, Scope, Unsupported, place_of
 from tlaverify.language.syntax import ast
 
 
@@ -37,9 +37,17 @@ def unsupported_member(entry: Unsupported, scope: Scope, span: ast.Span) -> Diag
     return refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, span, hints=(hint,))
 
 
+def ambiguous_name(entry: Ambiguous, place: Place) -> DiagnosticError:
+    """The error for a use of a name with two meanings."""
+    meanings = map(Annotation, entry.places, ("one meaning", "the other meaning"))
+    marks = (Annotation(place), *meanings)
+    hint = "rename or remove one of them, or instantiate its module under a name"
+    return DiagnosticError([Diagnostic("clash", f"`{entry.name}` {entry.reason}", marks, hints=(hint,))])
+
+
 def redefinition(name: str, old: Entry | None, scope: Scope, span: ast.Span) -> DiagnosticError:
     """The error for a name that is declared or defined again; ``old`` is its first meaning."""
-    place: Place | None = old.definition.place if isinstance(old, Defined) else getattr(old, "place", None)
+    place = place_of(old)
     first = None if place is None else (place, "its first meaning")
     message = f"`{name}` is already defined here"
     return refuse("redefinition", message, scope, span, "declared again", other=first)

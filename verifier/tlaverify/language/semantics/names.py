@@ -14,6 +14,7 @@ from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, r
 from tlaverify.language.semantics.level_checks import LEVEL_WORDS, LevelChecks
 from tlaverify.language.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
 from tlaverify.language.semantics.name_errors import (
+    ambiguous_name,
     redefinition,
     unknown_name,
     unsupported_member,
@@ -22,6 +23,7 @@ from tlaverify.language.semantics.name_errors import (
 from tlaverify.language.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.language.semantics.scope import (
     ANY_NAME,
+    Ambiguous,
     Broken,
     Declared,
     Defined,
@@ -107,9 +109,9 @@ class Names(LevelChecks):
         return lambda_(params, self.expression(node.body, inner))
 
     def parameters(self, params: Sequence[ast.Arity], scope: Scope) -> tuple[Scope, tuple[Symbol, ...]]:
-        symbols = []
+        symbols, outer = [], scope
         for p in params:
-            self.check_new(p.name, scope, p.span)
+            self.check_bound(p.name, scope, outer, p.span)
             symbol = fresh(p.name, p.arity, rigid=False)
             scope = scope.bind(p.name, Declared(symbol, scope.place(p.span)))
             symbols.append(symbol)
@@ -121,6 +123,11 @@ class Names(LevelChecks):
         if old is None and name not in BUILTIN_ARITY:
             return
         raise redefinition(name, old, scope, span)
+
+    def check_bound(self, name: str, scope: Scope, outer: Scope, span: ast.Span) -> None:
+        """Refuse a name that one binder declares twice.  As in tlapm, it may hide a name of ``outer``."""
+        if name in BUILTIN_ARITY or scope.lookup(name) is not outer.lookup(name):
+            raise redefinition(name, scope.lookup(name), scope, span)
 
     def application(self, node: ast.OpApp, scope: Scope) -> Term:
         path = node.path
@@ -203,6 +210,8 @@ class Names(LevelChecks):
             )
         if isinstance(entry, Unsupported):
             raise unsupported_member(entry, scope, node.span)
+        if isinstance(entry, Ambiguous):
+            raise ambiguous_name(entry, scope.place(node.span))
         return entry, used, args
 
     def _builtin(self, name: ast.Name, arity: int, node: ast.OpApp, scope: Scope) -> Term:
@@ -324,7 +333,7 @@ class Names(LevelChecks):
         """The arities of the entry's parameters.  Raises DiagnosticError if it is not an operator."""
         if isinstance(entry, Broken):
             raise already_reported()
-        assert not isinstance(entry, Unsupported)  # ``resolve`` has refused it
+        assert not isinstance(entry, (Unsupported, Ambiguous))  # ``resolve`` has refused it
         if isinstance(entry, (InstanceEntry, ModuleEntry)):
             what = entry.name if isinstance(entry, InstanceEntry) else "a module"
             raise refuse("unknown-identifier", f"{what} is a module, not an operator", scope, node.span)

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 from tlaverify.kernel.binders import lambda_, let, open_lambda
 from tlaverify.kernel.declarations import close_sequent, free_locals
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import beta
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Lambda, LetDef, Symbol, Term, builtin, ref
@@ -30,6 +31,7 @@ from tlaverify.language.semantics.scope import (
     Entry,
     FactEntry,
     LetDefined,
+    Meaning,
     Scope,
     StepEntry,
     Text,
@@ -81,13 +83,15 @@ def select(
     if escaped := free_locals(found).difference(scope.declared):
         message = f"this is in the scope of NEW {min(s.name for s in escaped)}, but the reference is not"
         raise refuse("subexpression", message, scope, node.span)
+    if isinstance(found, Term):
+        elab.require_definitions(symbols_in(found), node.span, scope)
     return found
 
 
 def _text(entry: Entry, node: ast.OpApp, scope: Scope) -> Text:
     if isinstance(entry, Broken):
         raise already_reported()
-    if isinstance(entry, (Defined, LetDefined, FactEntry, StepEntry)) and entry.text is not None:
+    if isinstance(entry, (Defined, LetDefined, FactEntry, StepEntry, Meaning)) and entry.text is not None:
         return entry.text
     raise refuse("subexpression", "this has no text whose subexpressions could be named", scope, node.span)
 
@@ -235,7 +239,15 @@ class _Walker:
         at.scope, defs = let_definitions(self.elab, node.units, at.scope)
         at.lets.append(defs)
 
+    def _require_new_names(self, at: _Position, node: ast.AssumeProve) -> None:
+        """All parts of an ASSUME/PROVE are read in one scope here, which is wrong if a NEW hides a name."""
+        for new in node.assumes:
+            if isinstance(new, ast.NewDecl) and at.scope.lookup(new.op.name) is not None:
+                message = f"the parts of this ASSUME cannot be named, because NEW {new.op.name} hides a name"
+                raise refuse("subexpression", message, at.scope, new.span, hints=("rename it",))
+
     def _assume(self, at: _Position, node: ast.AssumeProve, part: ast.Select) -> _Position:
+        self._require_new_names(at, node)
         n = self._number(part, len(node.assumes) + 1)
         inner = self.text.inner if self.text.inner is not None and node is bare(self.text.body) else None
         for before in node.assumes[:n]:
@@ -275,7 +287,7 @@ class _Walker:
                 continue
             given = [p for p in position.params if p not in at.params]
             by_name = {s.name: s for s in given}
-            if set(label.params) - set(by_name):
+            if set(label.params) - set(by_name) or len(by_name) < len(given):
                 raise self._refuse(
                     f"the label `{label.name}` has parameters that differ from the enclosing bound variables",
                     part.span,
@@ -332,6 +344,7 @@ class _Walker:
                 self._enter_let(inside, node)
                 yield inside
         elif isinstance(node, ast.AssumeProve):
+            self._require_new_names(at, node)
             inside = same(node.prove)
             if self.text.inner is not None and node is bare(self.text.body):
                 inside.scope = self.text.inner

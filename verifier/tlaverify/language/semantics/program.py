@@ -141,6 +141,9 @@ class ModuleInfo:
     refused    the errors in its theorems, either in their statements or in the text of their proofs.
     appended   for the main module of a program, the modules that follow it in its file, each after those that
                it uses.  The first ``before`` of them were read for it; the others may use it.
+    through_let  the definitions of the modules that are instantiated in a LET, here or in an imported module.
+    scopes     each unit of its text with the scope before it.
+    header     the name in its first line, if its file gives it another one.
     """
 
     name: str
@@ -161,11 +164,18 @@ class ModuleInfo:
     refused: tuple[Diagnostic, ...] = ()
     appended: tuple[ModuleInfo, ...] = ()
     before: int = 0
+    through_let: frozenset[Symbol] = frozenset()
+    scopes: tuple[tuple[ast.Unit, Scope], ...] = ()
+    header: str | None = None
+
+    @property
+    def place(self) -> Place:
+        return self.source.place(self.node.span)
 
     @property
     def identity(self) -> Identity:
         """What distinguishes the module from others of its name."""
-        return identity_of(self.name, self.source.place(self.node.span))
+        return identity_of(self.name, self.place)
 
     @property
     def with_nested(self) -> tuple[ModuleInfo, ...]:

@@ -154,6 +154,7 @@ class Meaning:
 
     term: Term
     arity: int = 0
+    text: Text | None = None
 
     @property
     def arities(self) -> tuple[int, ...]:
@@ -262,6 +263,18 @@ class Unsupported:
     reason: str
 
 
+@dataclass(frozen=True, slots=True, eq=False)
+class Ambiguous:
+    """A name with two different meanings.  Its uses are refused.
+
+    ``reason`` follows the name in a message, and ``places`` are those of the meanings.
+    """
+
+    name: str
+    reason: str
+    places: tuple[Place, ...]
+
+
 # Every entry that can be applied has ``arities``, those of its parameters.
 Entry = (
     Declared
@@ -276,7 +289,15 @@ Entry = (
     | ModuleEntry
     | Broken
     | Unsupported
+    | Ambiguous
 )
+
+
+def place_of(entry: Entry | None) -> Place | None:
+    """Where the entry is declared or defined, if that is known."""
+    if isinstance(entry, ModuleEntry):
+        return entry.module.place
+    return entry.definition.place if isinstance(entry, Defined) else getattr(entry, "place", None)
 
 
 @dataclass(frozen=True, slots=True, eq=False)

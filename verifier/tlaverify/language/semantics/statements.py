@@ -23,9 +23,9 @@ _NEW_KINDS = {
 }
 
 
-def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope) -> tuple[New, Scope]:
-    """Declare the symbol of ``NEW x \\in S`` and similar declarations."""
-    elab.check_new(node.op.name, scope, node.op.span if node.op.span.line else node.span)
+def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope, outer: Scope) -> tuple[New, Scope]:
+    """Declare the symbol of ``NEW x \\in S`` and similar declarations; ``outer`` is around the ASSUME."""
+    elab.check_bound(node.op.name, scope, outer, node.op.span if node.op.span.line else node.span)
     kind, level = _NEW_KINDS[node.kind]
     domain = None
     if node.domain is not None:
@@ -39,9 +39,10 @@ def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope) -> tuple[New, Sco
 def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple[Sequent, Scope]:
     """Elaborate an ASSUME/PROVE to an open sequent.  Also returns the scope inside it."""
     context: list[New | Term | Sequent] = []
+    outer = scope
     for a in node.assumes:
         if isinstance(a, ast.NewDecl):
-            new, scope = declare(elab, a, scope)
+            new, scope = declare(elab, a, scope, outer)
             context.append(new)
             continue
         inner = strip_label(a)

@@ -5,14 +5,15 @@ give ``ENABLED (e' = 1)``.
 
 ``ENABLED (x > 0 /\\ x' = y)`` becomes ``\\E x$next : x > 0 /\\ x$next = y``.
 
-In the result, the unprimed variables can be replaced.
+In the result, the unprimed variables can be replaced.  INSTANCE and ExpandENABLED both use
+``quantify_next_state``; they differ only in the definitions that they expand first.
 
 Source: "Specifying Systems", sections 16.2.3 and 17.6.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Set
+from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 
 from tlaverify.kernel.binders import (
@@ -26,11 +27,13 @@ from tlaverify.kernel.binders import (
     open_let,
 )
 from tlaverify.kernel.instantiation import BINDS_VARIABLES
-from tlaverify.kernel.operators import OPERATOR_LEVEL
+from tlaverify.kernel.levels import Levels
+from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
 from tlaverify.kernel.rewrite import beta, expand_call, map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
+    Bind,
     Bound,
     Kind,
     Lambda,
@@ -62,12 +65,13 @@ def unfold_enabled(term: Term, definitions: Mapping[Symbol, Definition], binding
     def unfold(part: Term) -> Term:
         with suppress(CannotUnfold):
             if is_builtin(part, "ENABLED"):
-                return _enabled(expand_all(part.args[0], definitions, keep_recursive=True), definitions)
+                action = expand_all(part.args[0], definitions, keep_recursive=True)
+                return quantify_next_state(action, definitions)
             if is_builtin_of(part, ("WF_", "SF_")):
                 sub, action = part.args
                 changes = builtin("~", builtin("=", builtin("'", sub), sub))
                 step = expand_all(builtin("/\\", action, changes), definitions, keep_recursive=True)
-                disabled = builtin("~", _enabled(step, definitions))
+                disabled = builtin("~", quantify_next_state(step, definitions))
                 return _fairness(part.op.name, disabled, builtin("<<>>_", unfold(action), unfold(sub)))
             if isinstance(part, Apply) and part.op in binding and not definitions[part.op].recursive:
                 return unfold(expand_call(definitions[part.op], part.args))
@@ -122,28 +126,43 @@ def without_let(term: Let) -> Term:
     return out
 
 
-def _enabled(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
-    """``ENABLED action`` without ENABLED: a quantifier binds new variables in place of the primed ones.
+def _exists(variables: Sequence[Symbol], body: Term) -> Term:
+    return exists((Bound(v, None) for v in variables), body)
 
-    The action's definitions are expanded, except the recursive ones.  Raises CannotUnfold.
+
+def quantify_next_state(
+    action: Term,
+    definitions: Mapping[Symbol, Definition],
+    quantify: Callable[[Sequence[Symbol], Term], Term] = _exists,
+    suffix: str = "$next1",
+) -> Term:
+    """A Boolean formula that equals ``ENABLED action``: new bound variables replace the primed ones.
+
+    quantify  makes the existential formula, and may simplify it.
+    suffix    ends the names of the new variables; the default marks the ENABLED of an instance.
+
+    Raises CannotUnfold if a definition or a parameter may hide a primed variable.
     """
 
     def without_enabled(term: Term) -> Term:
         """Replace inner ENABLEDs first, because each binds the primed variables of its own action."""
         if is_builtin(term, "ENABLED"):
-            return _enabled(term.args[0], definitions)
+            return quantify_next_state(term.args[0], definitions, quantify, suffix)
         return map_children(term, without_enabled)
 
-    step = _Step(definitions)
+    step = _Step(definitions, suffix)
     body = step.read(without_enabled(action), primed=False)
     variables = sorted(step.next_values, key=lambda v: (v.name, v.scope))
-    return exists((Bound(step.next_values[v], None) for v in variables), body)
+    out = quantify([step.next_values[v] for v in variables], body)
+    # ENABLED x is Boolean even if x is not.
+    return out if is_formula(out) else builtin("/\\", builtin("TRUE"), out)
 
 
 class _Step:
     """Replaces the primed variables of an action by bound variables, which it collects in ``next_values``."""
 
-    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+    def __init__(self, definitions: Mapping[Symbol, Definition], suffix: str) -> None:
+        self._suffix = suffix
         self.next_values: dict[Symbol, Symbol] = {}
         self._definitions = definitions
         # For the parameters and operators that the action binds: whether their binder is under a prime.
@@ -160,29 +179,36 @@ class _Step:
             self._bound |= dict.fromkeys((s for d in defs for s in (d.symbol, *d.params)), primed)
             read = [LetDef(d.symbol, d.params, self.read(d.body, primed), d.recursive) for d in defs]
             return let(read, self.read(body, primed))
+        if isinstance(term, Bind) and term.binder.temporal:
+            raise CannotUnfold(term.binder.value)
         if isinstance(term, Apply):
             op = term.op
             if op.kind is Kind.VARIABLE:
                 return self._next_value(op) if primed else term
             if is_builtin_of(term, OPERATOR_LEVEL):
                 return self._action(term, primed)
-            if not self._is_function(op, primed):
+            if not self._is_function(term, primed):
                 raise CannotUnfold(op.name)
         return map_children(term, lambda part: self.read(part, primed))
 
     def _next_value(self, variable: Symbol) -> Term:
         if variable not in self.next_values:
-            self.next_values[variable] = fresh(f"{variable.name}$next1")
+            self.next_values[variable] = fresh(variable.name + self._suffix)
         return ref(self.next_values[variable])
 
-    def _is_function(self, op: Symbol, primed: bool) -> bool:
+    def _is_function(self, call: Apply, primed: bool) -> bool:
         """Whether the operator, at this place, reads the next state only through its arguments."""
+        op = call.op
         if not op.rigid:  # an argument or a definition that was read in one state is wrong in the other
             return self._bound.get(op) is primed
         if op.level is Level.CONSTANT:
             return True
+        if primed or op.level is not Level.STATE:
+            return False
         definition = self._definitions.get(op)
-        return definition is not None and op.level is Level.STATE and not primed and all(definition.leibniz)
+        if definition is not None and all(definition.leibniz):
+            return True
+        return Levels().of(call) is Level.STATE and all(v.rigid for v in call.free)
 
     def _action(self, term: Apply, primed: bool) -> Term:
         name = term.op.name

@@ -34,6 +34,8 @@ _TOKEN = re.compile(
     r"|(?P<end>={4,})"
 )
 _COMMENT_EDGE = re.compile(r"\(\*|\*\)")
+# SANY counts columns in UTF-16 units, so a character such as an emoji takes two.
+_WIDE = re.compile("[\t\U00010000-\U0010ffff]")
 _NOT_NEWLINE = re.compile(r"[^\n]")
 
 
@@ -49,9 +51,9 @@ class Pragma:
 class Blanked:
     """The text of the module, with everything else replaced by blanks.
 
-    ``text`` has the same lines as the source.  Tabs are expanded to spaces.  For lines with tabs, ``tabs``
-    maps the columns back (line -> the source column for each column in ``text``).  ``starts`` are the offsets
-    of the lines.
+    ``text`` has the same lines as the source.  Tabs and wide characters are padded with spaces.  For lines
+    with these, ``tabs`` maps the columns back (line -> the source column for each column in ``text``).
+    ``starts`` are the offsets of the lines.
     """
 
     text: str
@@ -163,19 +165,21 @@ def appended_modules(source: Source) -> Iterator[tuple[str, Source]]:
 
 
 def _expand_tabs(text: str) -> tuple[str, dict[int, list[int]]]:
-    if "\t" not in text:
+    if not _WIDE.search(text):
         return text, {}
     lines = text.split("\n")
     tabs: dict[int, list[int]] = {}
     for index, line in enumerate(lines):
-        if "\t" not in line:
+        if not _WIDE.search(line):
             continue
         out: list[str] = []
         origin: list[int] = []
         for column, char in enumerate(line):
-            width = TAB - len(origin) % TAB if char == "\t" else 1
-            out.append(" " * width if char == "\t" else char)
-            origin.extend([column] * width)
+            if char == "\t":
+                out.append(" " * (TAB - len(origin) % TAB))
+            else:
+                out.append(f"{char} " if _WIDE.match(char) else char)
+            origin.extend([column] * len(out[-1]))
         origin.append(len(line))
         lines[index] = "".join(out)
         tabs[index + 1] = origin

@@ -29,3 +29,14 @@ def nodes(root: ast.Node) -> Iterator[ast.Node]:
             continue
         yield n
         todo.extend([getattr(n, name) for name in parts])
+
+
+def children(node: ast.Node) -> Iterator[ast.Node]:
+    """The nodes directly below a node, in the order of its fields."""
+    todo: list[object] = [getattr(node, name) for name in reversed(_PARTS[type(node)])]
+    while todo:
+        part = todo.pop()
+        if type(part) is tuple:
+            todo.extend(reversed(part))
+        elif isinstance(part, ast.Node):
+            yield part

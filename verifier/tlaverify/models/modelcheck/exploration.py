@@ -73,8 +73,6 @@ _STATES_PER_WALK_STEP: Final = 50
 _STATES_BEFORE_EARLY_WALK: Final = 2_000
 """A model with random steps that is no larger than this gets shortest traces."""
 _EARLY_WALK_STEPS: Final = 200
-_PLACEHOLDER_MODULES: Final = ("Naturals", "Integers")
-"""TLC's own files for these have false definitions, which it overrides.  A killed TLC leaves them behind."""
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 
 
@@ -128,11 +126,6 @@ class Exploration:
 
     def _open(self, assumed: Sequence[Hypothesis]) -> None:
         name = self.model.name
-        for module in self.model.program.modules.values():
-            if module.name in _PLACEHOLDER_MODULES and not module.library:
-                reason = f"TLC ignores the definitions in {module.path}; remove that file"
-                self._problems[MODEL] = self._give_up(reason)
-                return
         try:
             configured = with_level_variable(self.model.finite(self._system))
         except DiagnosticError as error:

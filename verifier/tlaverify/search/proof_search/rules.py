@@ -7,6 +7,7 @@ After:  ``EXTENDS Integers, TLAPS, NaturalsInduction``, so that the proof may ci
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
@@ -20,6 +21,7 @@ from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.semantics.scope import Ambiguous
 from tlaverify.language.syntax.extends import extending
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.replace import terms_of
@@ -66,11 +68,14 @@ def extended(
     loaded  modules that a new proof instantiates. The loader reads only modules that the text mentions.
     """
     lines, after = theorem.module.source.text.split("\n"), theorem.module.node.span.end_line - 1
-    lines[after:after] = (f"LOCAL Loaded_{name} == LET Loaded_ == INSTANCE {name} IN TRUE" for name in loaded)
+    lines[after:after] = (f"LEMMA TRUE <1> DEFINE Loaded_ == INSTANCE {name} <1> QED" for name in loaded)
     text = extending(theorem.module.node, "\n".join(lines), names) if names else "\n".join(lines)
     try:
         module = load_module(path, roots, files=Files({os.path.realpath(path): text})).main
     except DiagnosticError:  # for example, a name is defined twice
+        return None
+    entries = map(module.scope.lookup, set(re.findall(r"\w+", text)))
+    if names and any(isinstance(entry, Ambiguous) for entry in entries):  # another proof may use the name
         return None
     return next((c for c in proof_contexts(module) if c.id == theorem.id), None)
 

@@ -46,7 +46,9 @@ class Version:
 
     @property
     def errors(self) -> tuple[Diagnostic, ...]:
-        return self.snapshot.diagnostics
+        # A generated proof must stay readable for SANY, so none of its bound names may hide another name.
+        warnings = self.snapshot.warnings if self.generated else ()
+        return (*self.snapshot.diagnostics, *(w for w in warnings if w.code == "redefinition"))
 
     def succeeds(self, before: Version) -> bool:
         """Whether this version can be read, and has no more errors than the one that it was made from."""

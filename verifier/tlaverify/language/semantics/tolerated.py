@@ -1,0 +1,150 @@
+"""Warn of text that we accept, although SANY rejects it, warns of it or ignores it (ADR 062)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.clashes import TWO_MEANINGS
+from tlaverify.language.semantics.name_errors import ambiguous_name
+from tlaverify.language.semantics.operands import Binding, binds
+from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.scope import Ambiguous, Scope, place_of
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.blank import appended_modules, blank
+from tlaverify.language.syntax.walk import children
+
+_SANY: Final = ("tlapm accepts this, but SANY and TLC reject it",)
+_TOKEN: Final = re.compile(
+    r"\(\*|\*\)|\\\*|\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b(?:\s+(\w+)(?=\s*==))?"
+)
+
+_Bound = Mapping[str, ast.Span]
+
+
+def tolerated_text(program: Program) -> Iterator[Diagnostic]:
+    """The warnings for the main module's file, and for each file that is named unlike its module."""
+    for module in program.modules.values():
+        if module.header is not None:
+            message = (
+                f"the file {Path(module.path).name} holds module {module.header}; it is read as {module.name}"
+            )
+            marks, hint = (Annotation(module.place),), f"rename the module to {module.name}"
+            yield Diagnostic("module-name", message, marks, "warning", notes=_SANY, hints=(hint,))
+    for entry in program.main.scope.names.values():
+        if isinstance(entry, Ambiguous) and entry.reason == TWO_MEANINGS:
+            (error,) = ambiguous_name(entry, program.main.place).diagnostics
+            yield replace(error, severity="warning", notes=("the name cannot be used in this module",))
+    for module in program.main.in_file:
+        for unit, scope in module.scopes:
+            finder = _Hiding(scope)
+            finder.visit(unit, {})
+            yield from finder.warnings
+    yield from _theorems_after_the_end(program.main)
+
+
+def _theorems_after_the_end(module: ModuleInfo) -> Iterator[Diagnostic]:
+    """Warn of the first theorem that is in no module and in no comment."""
+    source, end = module.source, module.node.span.end_line
+    lines = dict(enumerate(source.text.split("\n")[end - 1 :], end))
+    for _, text in appended_modules(source) if any("MODULE" in line for line in lines.values()) else ():
+        used = [n for n, line in enumerate(blank(text).text.split("\n"), 1) if line.strip()]
+        lines = {n: line for n, line in lines.items() if not used[0] <= n <= used[-1]}
+    depth = 0
+    for number, line in lines.items():
+        for token in _TOKEN.finditer(line):
+            if token[0] == "(*":
+                depth += 1
+            elif token[0] == "*)":
+                depth = max(depth - 1, 0)
+            elif depth == 0 and token[0] == "\\*":
+                break
+            elif depth == 0:
+                name = f"theorem {token[1]}" if token[1] else "this theorem"
+                place = Place(source.path, number, token.start() + 1, number, token.end() + 1)
+                message = f"{name} and the text after it are not checked: the module ends in line {end}"
+                hint = "move the ==== below it, or put it into a comment"
+                yield Diagnostic("unread-module", message, (Annotation(place),), "warning", hints=(hint,))
+                return
+
+
+class _Hiding:
+    """Finds the bound names in a unit that hide other names.
+
+    It reads the syntax tree, because a proof is elaborated only if it is checked.
+    """
+
+    def __init__(self, scope: Scope) -> None:
+        self._scope = scope
+        self.warnings: list[Diagnostic] = []
+
+    def visit(self, node: ast.Node, bound: _Bound) -> _Bound:
+        """Search the node.  Returns the names that are bound for the nodes after it."""
+        match node:
+            case ast.OpApp():
+                self._in_order(children(node), bound)
+            case ast.Module():
+                pass
+            case ast.Arity():
+                return self._bind([(node.name, node.span)], bound)
+            case ast.NewDecl():
+                self._in_order(filter(None, [node.domain]), bound)
+                return self._bind([(node.op.name, node.span)], bound)
+            case ast.RecursiveDecl():
+                return {**bound, **{op.name: op.span for op in node.ops}}
+            case ast.OpDef() | ast.InstanceDef():
+                self._in_order(children(node), bound)
+                return {**bound, node.name or "": node.span}
+            case ast.FnDef():
+                bound = {**bound, node.name: node.span}
+                self.visit(node.body, self._groups(node.binds, bound))
+            case ast.Take():
+                return self._groups(node.binds, bound)
+            case ast.Pick():
+                return self.visit(node.body, self._groups(node.binds, bound))
+            case ast.Define():
+                return self._in_order(node.units, bound)
+            case ast.Assertion() | ast.Suffices():
+                return self._statement(node.statement, bound)
+            case ast.Theorem():
+                self._in_order(filter(None, [node.proof]), self._statement(node.statement, bound))
+            case ast.Step():
+                inner = self.visit(node.body, bound)
+                asserts = isinstance(node.body, ast.Assertion)
+                self._in_order(filter(None, [node.proof]), inner if asserts else bound)
+                return bound if asserts else inner
+            case _ if isinstance(node, Binding):
+                self.visit(node.body, self._groups(binds(node), bound))
+            case _:
+                self._in_order(children(node), bound)
+        return bound
+
+    def _in_order(self, parts: Iterable[ast.Node], bound: _Bound) -> _Bound:
+        for part in parts:
+            bound = self.visit(part, bound)
+        return bound
+
+    def _statement(self, node: ast.Node, bound: _Bound) -> _Bound:
+        return self._in_order(children(node) if isinstance(node, ast.AssumeProve) else [node], bound)
+
+    def _groups(self, groups: Sequence[ast.BindGroup], bound: _Bound) -> _Bound:
+        self._in_order((g.domain for g in groups if g.domain is not None), bound)
+        return self._bind([pair for g in groups for pair in zip(g.names, g.name_spans, strict=False)], bound)
+
+    def _bind(self, names: Sequence[tuple[str, ast.Span]], bound: _Bound) -> _Bound:
+        scope = self._scope
+        for name, span in names:
+            if name in bound or name in scope.names:
+                old = scope.place(bound[name]) if name in bound else place_of(scope.lookup(name))
+                places = filter(None, (scope.place(span), old))
+                marks = tuple(map(Annotation, places, ("declared again", "its first meaning")))
+                message = f"`{name}` hides another meaning of this name"
+                self.warnings.append(
+                    Diagnostic("redefinition", message, marks, "warning", _SANY, hints=("rename it",))
+                )
+        return {**bound, **dict(names)}
