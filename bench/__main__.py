@@ -38,6 +38,7 @@ SCRIPTS: Final = {
         "against_tlc": "compare the verdicts and state counts of models with TLC's",
         "random_models": "write small random TLC models for against_tlc",
         "compare_values": "compare the values of random expressions with TLC's",
+        "random_projects": "compare how TLC and we read random projects of several files",
         "proof_drill": "look for false steps that are proved, in random proofs",
         "drills": "kill or throttle runs, and compare their results",
         "editor_drill": "send hours of typing to the language server",
