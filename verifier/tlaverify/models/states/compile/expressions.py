@@ -313,7 +313,9 @@ class TermCompiler:
             name = write_generator(self, action, False, None, names, whole=False)
         except NotExplored:
             return None
-        return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
+        # A function that reads no variable has no state to pass on.
+        now = here.now.text if self.facts.reads(action).now else repr((None,) * len(self.variables))
+        return f"possible({name}({', '.join([now, *(v.text for v in free.values())])}))"
 
     def composed(self, term: Term, here: CodeScope) -> str:
         r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
