@@ -6,6 +6,8 @@ A project has modules in its own folder and in two -I folders, nested and append
 names, so that they repeat.  Its main module defines ``Probe``.  With ``--tlc``, a recent TLC with the
 CommunityModules evaluates it, and the values go to ANSWERS.json.  Then ``verify check`` must find the same
 value, or refuse the project.  The exit code is 1 if it does neither.
+
+TLC can be wrong, too: project 653 shows ``findings/tlc-inherited-constant-ignores-with.sh``.
 """
 
 from __future__ import annotations

@@ -130,3 +130,12 @@ def test_a_theorem_behind_a_link_has_other_neighbours() -> None:
     Path("proofs/Base.tla").symlink_to("../common/Base.tla")
     assert check(".") == 4
     assert check("common/Base.tla", "proofs/Top.tla") == 4
+
+
+def test_with_replaces_an_inherited_constant() -> None:
+    """TLC passes this model (findings/tlc-inherited-constant-ignores-with.sh)."""
+    write(Base="CONSTANT K\nHelper == K\nGiven == Helper", Heir="EXTENDS Base")
+    system = "VARIABLE x\nInit == x = I!Given\nNext == x' = x\nWrong == x = 1"
+    write(Main=f"EXTENDS Heir\nI == INSTANCE Heir WITH K <- 2\n{system}")
+    Path("Main.cfg").write_text("CONSTANT K = 1 INIT Init NEXT Next INVARIANT Wrong", encoding="utf-8")
+    assert check("Main.tla") == 10
