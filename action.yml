@@ -30,8 +30,8 @@ runs:
       if: ${{ !cancelled() }}
       shell: bash
       run: |
-        verify report --html proofs.html --junit proofs.xml --sarif proofs.sarif
-        verify report --quiet --markdown - >> "$GITHUB_STEP_SUMMARY"
+        verify check --last-run --html proofs.html --junit proofs.xml --sarif proofs.sarif
+        verify check --last-run --quiet --markdown - >> "$GITHUB_STEP_SUMMARY"
     - uses: actions/upload-artifact@v4
       if: ${{ !cancelled() }}
       with:

@@ -23,7 +23,7 @@ TEXT: Final = """# The library's theorems
 
 tlaverify includes its own versions of the standard modules, the TLAPS library and the CommunityModules.
 They state {all} theorems. The tests in `tests/library` prove {proved} of them from the other {trusted}, which
-are trusted without proof. `verify audit` shows which trusted theorems your own proofs depend on.
+are trusted without proof. `verify explain --audit` shows which trusted theorems your own proofs depend on.
 
 | Module | Theorems | Proved | Trusted |
 |---|---|---|---|

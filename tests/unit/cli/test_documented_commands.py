@@ -8,6 +8,7 @@ from pathlib import Path
 import typer
 
 from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.modes import resolve_mode
 
 ROOT = Path(__file__).parents[3]
 COMMAND = re.compile(r"(?:`|^(?:\$ |    )?|run: |entry: )verify ([a-z]+)([^`\n#|]*)", re.MULTILINE)
@@ -20,9 +21,10 @@ def test_what_the_pages_tell_to_type_exists() -> None:
     for page in [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]:
         for name, rest in COMMAND.findall(page.read_text(encoding="utf-8")):
             seen += 1
-            command = commands.get(name)
+            resolved, *words = resolve_mode([name, *rest.split()])
+            command = commands.get(resolved)
             command = getattr(command, "commands", {}).get(rest.partition(" ")[2].split(" ")[0], command)
             known = {flag for p in command.params for flag in p.opts} if command is not None else set()
-            if command is None or not known.issuperset(FLAG.findall(rest)):
+            if command is None or not known.issuperset(FLAG.findall(" ".join(["", *words]))):
                 unknown.append(f"{page.name}: verify {name}{rest}")
     assert seen > 50 and not unknown

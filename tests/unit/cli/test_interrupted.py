@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from tlaverify.frontends.cli.check_run import run_checks
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.flags import Flags
-from tlaverify.frontends.cli.prove import prove
 from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -55,11 +55,11 @@ def test_a_module_that_was_not_looked_over_is_not_kept(tmp_path, monkeypatch, ca
     path = tmp_path / "Absurd.tla"
     path.write_text(ABSURD, encoding="utf-8")
     monkeypatch.setattr("tlaverify.api.checking.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1))
-    assert prove([str(path)], Flags(), settings(tmp_path)) == 130
+    assert run_checks([str(path)], Flags(), settings(tmp_path)) == 130
     output = capsys.readouterr()
     assert "interrupted" in output.out
     assert "contradict one another" not in output.err
     monkeypatch.undo()
     monkeypatch.chdir(tmp_path)
-    assert prove([str(path)], Flags(), settings(tmp_path)) == 10
+    assert run_checks([str(path)], Flags(), settings(tmp_path)) == 10
     assert "the assumptions of Any contradict one another" in capsys.readouterr().err

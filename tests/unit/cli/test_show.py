@@ -1,4 +1,4 @@
-"""``verify show`` calls everything what it is called where the step stands."""
+"""``verify explain --show`` calls everything what it is called where the step stands."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""``verify stability`` as users start it."""
+"""``verify check --stability`` as users start it."""
 
 from __future__ import annotations
 

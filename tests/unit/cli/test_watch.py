@@ -1,4 +1,4 @@
-"""``verify watch``: what was saved last is checked, again at each save."""
+"""``verify check --watch``: what was saved last is checked, again at each save."""
 
 from __future__ import annotations
 

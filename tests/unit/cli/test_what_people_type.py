@@ -9,6 +9,7 @@ import typer
 
 from tlaverify.frontends.cli.help import COMMANDS
 from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.modes import MODES
 from tlaverify.frontends.cli.start import run
 
 
@@ -20,7 +21,7 @@ from tlaverify.frontends.cli.start import run
         ("Counter.tla --stretch 2 --cleanfp", "verify check Counter.tla --budget 2 --no-cache"),
         ("Counter.tla --line 12 -I lib", "verify check Counter.tla:12 -I lib"),
         ("--toolbox 12 14 Counter.tla --nofp", "verify check Counter.tla:12 --no-cache"),
-        ("--method zenon --summary Counter.tla", "verify list Counter.tla"),
+        ("--method zenon --summary Counter.tla", "verify check --list Counter.tla"),
     ],
 )
 def test_the_command_lines_of_tlapm(typed: str, meant: str, capsys: pytest.CaptureFixture[str]) -> None:
@@ -68,10 +69,20 @@ def test_short_help_everywhere(capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_the_help_lists_every_command_once_and_in_full(capsys: pytest.CaptureFixture[str]) -> None:
     commands = typer.main.get_command(app).commands  # type: ignore[attr-defined]
-    assert sorted(name for group in COMMANDS.values() for name in group) == sorted(commands)
+    assert sorted([*(name for group in COMMANDS.values() for name in group), *MODES]) == sorted(commands)
     assert len(COMMANDS["Everyday commands"]) <= 8
     assert run(["--help"]) == 0
     assert "..." not in capsys.readouterr().out.partition("\n")[2]
+
+
+@pytest.mark.parametrize("old", MODES)
+def test_a_mode_is_its_old_command(old: str, capsys: pytest.CaptureFixture[str]) -> None:
+    words = [*filter(None, (MODES[old].command, MODES[old].flag))]
+    assert run([*words, "--help"]) == 0
+    new = capsys.readouterr().out
+    assert new.startswith(f"Usage: verify {' '.join(words)} ")
+    assert run([old, "--help"]) == 0 and capsys.readouterr().out == new
+    assert run([*words[:-1], "--help"]) == 0 and words[-1] in capsys.readouterr().out
 
 
 def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFixture[str]) -> None:

@@ -1,4 +1,4 @@
-"""``verify audit``: what theorems rest on, and the chain that leads there."""
+"""``verify explain --audit``: what theorems rest on, and the chain that leads there."""
 
 from __future__ import annotations
 

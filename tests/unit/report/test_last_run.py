@@ -1,4 +1,4 @@
-"""``verify report`` and ``--report``: reports of the last run, which say of what texts they tell."""
+"""``verify check --last-run`` and ``--report``: reports of the last run, which say of what texts they tell."""
 
 from __future__ import annotations
 
@@ -147,7 +147,7 @@ def test_a_record_that_cannot_be_kept_changes_nothing(verify: Verify, project: P
     (project.parent / "cache/tlaverify/runs").write_text("")
     done = verify("check", "Small!Right")
     assert done.returncode == 0
-    assert "warning[last-run]: verify report cannot show this run" in done.stderr
+    assert "warning[last-run]: verify check --last-run cannot show this run" in done.stderr
 
 
 def test_the_gate_puts_its_regressions_into_the_record(verify: Verify, project: Path) -> None:

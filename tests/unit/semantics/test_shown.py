@@ -1,4 +1,4 @@
-"""What ``verify show`` prints, read again where the step stands, is what is to be proved."""
+"""What ``verify explain --show`` prints, read again where the step stands, is what is to be proved."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The document of ``verify audit``."""
+"""The document of ``verify explain --audit``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The document of ``verify show``."""
+"""The document of ``verify explain --show``."""
 
 from __future__ import annotations
 

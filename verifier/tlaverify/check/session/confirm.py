@@ -180,7 +180,7 @@ def disagreeing(run: Run) -> Iterator[Diagnostic]:
     for result in run.results:
         confirmation = result.confirmation
         if confirmation is not None and confirmation.disagrees:
-            hint = "do not rely on this proof; report the query: verify show prints the obligation"
+            hint = "do not rely on this proof; report the query: verify explain --show prints the obligation"
             yield Diagnostic(
                 DISAGREE, f"{result.id}: {confirmation.disagrees}", (Annotation(result.place),), hints=(hint,)
             )

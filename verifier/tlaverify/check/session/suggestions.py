@@ -68,7 +68,7 @@ def infer_property(module: str, predicate: str = "") -> str:
 
 def new_module() -> str:
     """Suggest creating a module in a folder that has none."""
-    return "verify new Tickets writes a small module to begin with"
+    return "verify init --new Tickets writes a small module to begin with"
 
 
 def repair_proofs(module: str) -> str:

@@ -13,6 +13,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from tlaverify.frontends.cli.modes import current_spelling
+
 _WITH_VALUE: Final = {
     "--threads": "--jobs", "-j": "--jobs", "--stretch": "--budget", "-I": "-I",
     "-config": "--config", "--config": "--config", "-workers": "--jobs",
@@ -45,7 +47,7 @@ class _Line:
     def text(self) -> str:
         chosen = [f"{f}:{n}" for f in self.files for n in self.lines] or self.files
         command = "check" if self.lines else self.command
-        return shlex.join(["verify", command, *chosen, *self.flags])
+        return shlex.join([*current_spelling(f"verify {command}").split(), *chosen, *self.flags])
 
 
 def instead(arguments: Sequence[str], commands: Sequence[str]) -> str | None:

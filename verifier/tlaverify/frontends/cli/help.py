@@ -6,36 +6,26 @@ from typing import Any, Final
 
 from typer.core import TyperCommand, TyperGroup
 
+from tlaverify.frontends.cli.modes import current_spelling, modes_of
+
 COMMANDS: Final = {
     "Everyday commands": {
         "check": "Check the TLC models and proofs of files, or single lemmas",
         "all": "Check all TLC models and proofs of the project",
         "infer": "Find a bug in a TLC model, or prove it for every size",
-        "explain": "Explain why a proof step fails",
-        "repair": "Repair proofs after the specification has changed",
+        "translate": "Translate PlusCal algorithms to TLA+",
         "ledger": "Record what is proved, and check against that record in CI",
-        "new": "Create an example module",
-        "init": "Set up a repository for CI",
+        "init": "Set up a repository, or create an example module",
     },
     "Write proofs": {
         "inductive": "Check whether your own invariant is inductive",
         "prove": "Search for a proof of a theorem or step",
-        "minimise": "Remove the citations that a proof does not need",
-        "watch": "Check the proofs of a module whenever it is saved",
-    },
-    "Inspect proofs": {
-        "list": "List theorems, steps and obligations",
-        "show": "Print what a step must prove",
-        "audit": "Show what theorems depend on",
-        "stability": "Find brittle proofs",
-        "report": "Write a report of the last run",
+        "explain": "Explain why a proof step fails, or what it rests on",
+        "repair": "Repair proofs after the specification has changed",
     },
     "Integrate": {
-        "translate": "Translate PlusCal algorithms to TLA+",
         "lsp": "Run the language server for editors",
         "mcp": "Run the MCP server for coding assistants",
-        "schema": "Print the schema of the JSON output",
-        "version": "Print the versions of tlaverify and its solvers",
     },
 }
 
@@ -59,10 +49,14 @@ class GroupedCommands(TyperGroup):
             with formatter.section(heading):
                 formatter.write_dl([(name.ljust(column), text) for name, text in group.items()])
         with formatter.section("Options"):
-            formatter.write_dl([r for p in self.get_params(ctx) if (r := p.get_help_record(ctx))])
+            records = [r for p in self.get_params(ctx) if (r := p.get_help_record(ctx))]
+            formatter.write_dl([*_mode_records(""), *records])
 
 
 class GroupedOptions(TyperCommand):
+    def format_usage(self, ctx: Any, formatter: Any) -> None:
+        formatter.write_usage(current_spelling(ctx.command_path), " ".join(self.collect_usage_pieces(ctx)))
+
     def format_options(self, ctx: Any, formatter: Any) -> None:
         sections: dict[str, list[tuple[str, str]]] = {h: [] for h in ("Arguments", "Options", *_OPTIONS)}
         for parameter in sorted(self.get_params(ctx), key=lambda p: p.name in _SHARED):
@@ -73,7 +67,12 @@ class GroupedOptions(TyperCommand):
             else:
                 headings = (h for h, names in _OPTIONS.items() if parameter.name in names)
                 sections[next(headings, "Options")].append(record)
+        sections["Modes, each with its own --help"] = _mode_records(ctx.command_path.removeprefix("verify "))
         for heading, records in sections.items():
             if records:
                 with formatter.section(heading):
                     formatter.write_dl(records)
+
+
+def _mode_records(command: str) -> list[tuple[str, str]]:
+    return [(mode.flag, mode.help) for mode in modes_of(command).values()]

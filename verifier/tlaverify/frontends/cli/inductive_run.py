@@ -15,9 +15,9 @@ from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import require_generated, write_generated
 from tlaverify.check.session.run import usage_problems
+from tlaverify.frontends.cli.check_run import options_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
-from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.reports import write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting

@@ -1,4 +1,4 @@
-"""The record of a project's last run, for ``verify report``.  It is never used to prove anything."""
+"""The record of a project's last run, for ``verify check --last-run``.  It is never used to prove anything."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def keep_record(transcript: Transcript, settings: Settings, console: Console) ->
     try:
         write_atomically(file, render_transcript(transcript).encode())
     except OSError as error:
-        text = f"verify report cannot show this run: {error.strerror or error}"
+        text = f"verify check --last-run cannot show this run: {error.strerror or error}"
         console.diagnostics([Diagnostic("last-run", text, severity="warning")])
 
 

@@ -36,10 +36,10 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import shown_path
+    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.last_run import keep_record, transcript_of
     from tlaverify.frontends.cli.ledger_console import FullGateObserver, gate_of
-    from tlaverify.frontends.cli.prove import options_of
     from tlaverify.frontends.cli.reply import reply
 
     settings = gate_settings(flags)

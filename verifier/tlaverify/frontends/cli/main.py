@@ -9,39 +9,40 @@ from __future__ import annotations
 import sys
 from collections.abc import Sequence
 from functools import cache, partial
-from typing import Annotated, Any
+from typing import Any
 
 import typer
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli import (
-    audit,
+    check_last_run,
+    check_list,
+    check_stability,
+    check_watch,
     explain,
-    find_proof,
+    explain_audit,
+    explain_show,
     inductive,
     inductive_flags,
     infer,
     infer_flags,
     init,
+    init_new,
     ledger,
-    list,
     lsp,
     mcp,
-    minimise,
-    new,
+    prove,
+    prove_minimise,
     repair,
     repair_flags,
-    report,
     schema,
-    show,
-    stability,
     translate,
-    watch,
 )
 from tlaverify.frontends.cli import version as versions
+from tlaverify.frontends.cli.check import verify_all, verify_check
 from tlaverify.frontends.cli.flags import RunFlags, with_flags
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
-from tlaverify.frontends.cli.verify import verify_all, verify_check
+from tlaverify.frontends.cli.modes import current_spelling
 
 app = typer.Typer(
     name="verify",
@@ -54,7 +55,7 @@ app = typer.Typer(
     "13 differs from the ledger; 2 usage error; 3 internal error; 4 unreadable input; 130 Ctrl-C.",
 )
 _command = partial(app.command, cls=GroupedOptions)
-_command("new")(new.command)
+_command("new", hidden=True)(init_new.command)
 _command("init")(init.command)
 _command("all")(
     with_flags(
@@ -73,13 +74,13 @@ _command("check")(
     )
 )
 _command("translate")(translate.command)
-_command("list")(list.command)
-_command("show")(show.command)
+_command("list", hidden=True)(check_list.command)
+_command("show", hidden=True)(explain_show.command)
 _command("explain")(explain.command)
 _command("prove")(
     with_flags(
-        find_proof.FindFlags,
-        find_proof.verify_find,
+        prove.FindFlags,
+        prove.verify_find,
         "THEOREM",
         "MODULE!THEOREM, FILE:LINE, or a module for all its theorems.",
     )
@@ -103,32 +104,25 @@ _command("repair")(
         "Modules and folders (default: the configured paths, or the working directory).",
     )
 )
-_command("minimise")(minimise.command)
-_command("audit")(audit.command)
-_command("stability")(stability.command)
-_command("report")(report.command)
+_command("minimise", hidden=True)(prove_minimise.command)
+_command("audit", hidden=True)(explain_audit.command)
+_command("stability", hidden=True)(check_stability.command)
+_command("report", hidden=True)(check_last_run.command)
 _command("lsp")(lsp.command)
 _command("mcp")(mcp.command)
-_command("watch")(watch.command)
+_command("watch", hidden=True)(check_watch.command)
 app.add_typer(ledger.app, name="ledger")
-_command("schema")(schema.command)
-_command("version")(versions.command)
+_command("schema", hidden=True)(schema.command)
+_command("version", hidden=True)(versions.command)
 
 
-@app.callback(invoke_without_command=True)
-def _verify(
-    version: Annotated[bool, typer.Option("--version", "-V", help="Print the version and exit.")] = False,
-) -> None:
+@app.callback()
+def _verify() -> None:
     """Find bugs in TLA+ specifications, prove them correct for systems of every size, and keep the proofs
     working as they change.
 
     Start with `verify Spec.tla` to check a model, or `verify infer Spec.tla` to prove it.
     """
-    if version:
-        from tlaverify.check.session.internal import version as installed
-
-        print(f"verify {installed()}")
-        raise typer.Exit
 
 
 @cache
@@ -159,7 +153,7 @@ def _usage(error: Exception, arguments: Sequence[str]) -> int:
     if not message or "\n" in message:  # without a command, the message is the help text
         print(message or (context.get_help() if context else ""), file=sys.stderr)
         return Exit.USAGE
-    path = context.command_path if context is not None else "verify"
+    path = current_spelling(context.command_path) if context is not None else "verify"
     meant = instead(arguments, [c.name for c in app.registered_commands if c.name])
     hints = (*([f"type: {meant}"] if meant else []), f"{path} --help")
     raise UsageProblem(message.rstrip("."), *hints)

@@ -25,11 +25,11 @@ class _Declared:
 
 _TYPER: Final = SimpleNamespace(Option=_Declared)
 _COMMANDS: Final = {
-    ("all",): ("verify", "verify_all"),
-    ("check",): ("verify", "verify_check"),
+    ("all",): ("check", "verify_all"),
+    ("check",): ("check", "verify_check"),
     ("inductive",): ("inductive", "verify_inductive"),
     ("infer",): ("infer", "verify_infer"),
-    ("prove",): ("find_proof", "verify_find"),
+    ("prove",): ("prove", "verify_find"),
     ("repair",): ("repair", "verify_repair"),
     ("ledger", "check"): ("ledger_check", "ledger_check"),
 }

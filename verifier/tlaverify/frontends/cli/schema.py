@@ -1,4 +1,4 @@
-"""``verify schema COMMAND``: print the JSON Schema of a command's document."""
+"""``verify --schema COMMAND``: print the JSON Schema of a command's document."""
 
 from __future__ import annotations
 

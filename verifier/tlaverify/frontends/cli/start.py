@@ -10,6 +10,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
+from tlaverify.frontends.cli.modes import resolve_mode
 from tlaverify.frontends.cli.quick import run_quickly
 from tlaverify.kernel.deep import more_recursion, with_room_for_frames
 from tlaverify.kernel.garbage import rarely_collected
@@ -25,7 +26,7 @@ def main() -> None:
 
 def run(arguments: Sequence[str]) -> int:
     """Run a command and return its exit code.  It prints errors instead of raising them."""
-    arguments = _with_default_command(arguments)
+    arguments = resolve_mode(_with_default_command(arguments))
     return run_guarded(lambda: _dispatch(arguments), lambda: _wanted_schema(arguments))
 
 

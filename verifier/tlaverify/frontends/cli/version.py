@@ -1,4 +1,4 @@
-"""``verify version``: print the versions of this program, Python and the solvers."""
+"""``verify --version``: print the versions of this program, Python and the solvers."""
 
 from __future__ import annotations
 

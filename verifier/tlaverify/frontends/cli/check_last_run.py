@@ -1,4 +1,4 @@
-"""``verify report --html FILE``: write reports of the last run, without proving anything."""
+"""``verify check --last-run --html FILE``: write reports of the last run, without proving anything."""
 
 from __future__ import annotations
 

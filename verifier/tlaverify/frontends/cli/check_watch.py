@@ -1,4 +1,4 @@
-"""``verify watch [PATH...]``: check the module that was saved last, and again after each save."""
+"""``verify check --watch [PATH...]``: check the module that was saved last, and again after each save."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ _POLL_SECONDS: Final = 0.2
 def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
     """Check the module that was saved last, and then each one that is saved, until Ctrl-C."""
     from tlaverify.check.session.exits import Exit
+    from tlaverify.frontends.cli.check_run import run_checks
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.guard import print_reply
-    from tlaverify.frontends.cli.prove import prove
 
     settings = replace(read_settings(flags.settings()), quiet=True)
     saved = _read_modification_times(selectors, settings)
@@ -37,7 +37,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
         while True:
             checking = True
             console.text(f"{due}:")
-            code = prove([str(due)], flags, settings, only="proofs", with_remarks=True)
+            code = run_checks([str(due)], flags, settings, only="proofs", with_remarks=True)
             if code == Exit.INTERRUPTED or stop_requested():
                 return code
             print_reply(code)

@@ -1,4 +1,4 @@
-"""``verify new NAME``: a module to begin with."""
+"""``verify init --new NAME``: a module to begin with."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def _demand_module_name(name: str) -> None:
     if not fits:
         raise UsageProblem(
             f"no module can be called {name!r}",
-            "use letters, digits and _, and avoid TLA+ keywords; for example: verify new Tickets",
+            "use letters, digits and _, and avoid TLA+ keywords; for example: verify init --new Tickets",
         )
     if name in library_modules():
-        raise UsageProblem(f"{name} is a library module", f"choose another name: verify new My{name}")
+        raise UsageProblem(f"{name} is a library module", f"choose another name: verify init --new My{name}")

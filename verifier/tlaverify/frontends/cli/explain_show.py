@@ -1,4 +1,4 @@
-"""``verify show STEP``: print the obligations as TLA+ or as SMT-LIB."""
+"""``verify explain --show STEP``: print the obligations as TLA+ or as SMT-LIB."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tlaverify.frontends.cli.flags import Flags, with_flags
 
 @dataclass(frozen=True, slots=True)
 class ShowFlags(Flags):
-    """The flags of ``verify show``."""
+    """The flags of ``verify explain --show``."""
 
     smt2: Annotated[
         bool, typer.Option("--smt2", help="Print the SMT-LIB text that the solvers are given.")

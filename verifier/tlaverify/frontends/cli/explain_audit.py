@@ -1,4 +1,4 @@
-"""``verify audit [SELECTOR...]``: show what each theorem depends on, with the chain of theorems that leads
+"""``verify explain --audit [SELECTOR...]``: show what each theorem depends on, with the chain of theorems that leads
 there."""
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class AuditFlags(ProofFlags):
-    """The flags of ``verify audit``."""
+    """The flags of ``verify explain --audit``."""
 
     UNLISTED = ("fail_fast",)
 
@@ -40,9 +40,9 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     from tlaverify.check.session.cited import add_cited
     from tlaverify.check.session.exits import Exit, exit_code, first_of
     from tlaverify.check.session.project import open_project
+    from tlaverify.frontends.cli.check_run import caches_of, options_of, run_project
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
-    from tlaverify.frontends.cli.prove import caches_of, options_of, run_project
     from tlaverify.frontends.cli.reply import reply
 
     started = time.perf_counter()

@@ -1,4 +1,4 @@
-"""``verify minimise STEP|MODULE``: find the facts and definitions that the proofs need."""
+"""``verify prove --minimise STEP|MODULE``: find the facts and definitions that the proofs need."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class MinimiseFlags(ProofFlags):
-    """The flags of ``verify minimise``."""
+    """The flags of ``verify prove --minimise``."""
 
     UNLISTED = ("fail_fast",)
 
@@ -41,7 +41,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.prove import Prover
     from tlaverify.check.session.suggestions import explain_failure
-    from tlaverify.frontends.cli.prove import caches_of, options_of
+    from tlaverify.frontends.cli.check_run import caches_of, options_of
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
     from tlaverify.report.document import Document, next_steps

@@ -1,4 +1,4 @@
-"""``verify stability [SELECTOR...]``: find proofs that depend on a seed, an order, a name or a solver's
+"""``verify check --stability [SELECTOR...]``: find proofs that depend on a seed, an order, a name or a solver's
 version."""
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class StabilityFlags(ProofFlags):
-    """The flags of ``verify stability``."""
+    """The flags of ``verify check --stability``."""
 
     seeds: Annotated[int, typer.Option(min=0, metavar="N", help="The number of extra random seeds.")] = 10
     shuffles: Annotated[
@@ -53,9 +53,9 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     from tlaverify.check.session.project import open_project
     from tlaverify.check.stability.run import mutants, try_variants
     from tlaverify.check.stability.trial import Mutation, Variant
+    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
-    from tlaverify.frontends.cli.prove import options_of
     from tlaverify.report.stability import figures
 
     settings = read_settings(flags.settings())

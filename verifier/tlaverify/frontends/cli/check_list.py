@@ -1,4 +1,4 @@
-"""``verify list``: list theorems, steps and obligations without proving them."""
+"""``verify check --list``: list theorems, steps and obligations without proving them."""
 
 from __future__ import annotations
 

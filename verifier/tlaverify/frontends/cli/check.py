@@ -25,14 +25,14 @@ def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
 
 
 def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
+    from tlaverify.frontends.cli.check_run import run_checks
     from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.prove import prove
 
     if flags.only not in (None, "proofs", "models"):
         raise UsageProblem(f"--only takes proofs or models, not {flags.only!r}")
     if flags.only == "models" and flags.keywords is not None:
         raise UsageProblem("-k selects proof steps, so it cannot be combined with --only models")
     settings = read_settings(flags.settings())
-    return prove(
+    return run_checks(
         selectors, flags, settings, flags.reports or (), with_cited, only=flags.only, verbose=flags.verbose
     )
