@@ -37,6 +37,7 @@ Dy == INSTANCE DyadicRationals
 Second(x, y) == y
 Primed(x) == x'
 Call(Op(_), x) == Op(x)
+Passed(x) == Call(Primed, x)
 RECURSIVE After(_, _), Subsets(_, _)
 Subsets(k, S) == IF k = 0 THEN SUBSET S ELSE Subsets(k - 1, S)
 After(k, x) == IF k = 0 THEN x ELSE After(k - 1, x)
@@ -141,7 +142,8 @@ _CONTEXTS: Final = rf"""IF $B THEN $X ELSE $X; CASE $B -> $X [] $B -> $X [] OTHE
     TLCNoOp($X); Print($N, $X); LET _h[_k \in Nat] == IF _k = 0 THEN $X ELSE _h[_k - 1] IN _h[2];
     FoldSeq(LAMBDA _x, _y : _x, 0, <<$X, $X>>)"""
 _PRIMED: Final = rf"""$X'; Primed($X); LET _v == $X IN <<_v, _v'>>[2]; LET _F(_v) == _v' IN _F($X);
-    {_RECURSIVE}<<_F(1), _F(2)'>>[2]; IF UNCHANGED $X THEN $X ELSE $X'; Call(LAMBDA _v : _v', $X)"""
+    {_RECURSIVE}<<_F(1), _F(2)'>>[2]; IF UNCHANGED $X THEN $X ELSE $X'; Call(LAMBDA _v : _v', $X);
+    LET _u == $X IN Call(LAMBDA _v : _v', _u); LET _F(_u) == Call(Primed, _u) IN _F($X); Passed($X)"""
 _INSTANCES: Final = ("Fixed!", "LET _I == INSTANCE Inner WITH Offset <- 0 IN _I!")
 """TLC cannot call an override as ``Given(2)!Op`` (findings/tlc-override-with-instance-parameter.sh)."""
 _WRONG_TYPE: Final = 0.07

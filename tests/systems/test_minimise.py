@@ -1,4 +1,4 @@
-"""``verify prove --minimise --write`` takes the surplus out of proofs that cite too much, and touches nothing else.
+"""``verify prove --minimise --write`` removes needless citations, and touches nothing else.
 
 The surplus is added by one rule: a BY also cites every definition, and every assumption named here, that
 some BY of its module cites.  In the suite one theorem of each system gets it, all of them with

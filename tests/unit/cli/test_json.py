@@ -41,13 +41,16 @@ RUNS = {
     "ledger check": ("Safety.tla Lock.cfg", 13),
     "ledger diff": ("Safety.tla", 13),
     "version": ("", 0),
+    "eval": ("1+2", 0),
     "new": ("Fresh", 0),
     "init": ("", 0),
     "translate": ("Lock.tla", 12),
 }
 """Arguments for each command, and its exit code."""
 
-PROVING = [name for name in RUNS if name not in ("list", "show", "version", "new", "init", "translate")]
+PROVING = [
+    name for name in RUNS if name not in ("list", "show", "version", "new", "init", "translate", "eval")
+]
 
 
 def commands() -> list[str]:

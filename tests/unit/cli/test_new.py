@@ -1,4 +1,4 @@
-"""``verify init --new``: where it writes, and what it leaves alone.  What follows is typed by ``test_readme.py``."""
+"""``verify init --new``: where it writes, and what it leaves alone."""
 
 from __future__ import annotations
 

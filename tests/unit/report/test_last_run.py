@@ -1,4 +1,4 @@
-"""``verify check --last-run`` and ``--report``: reports of the last run, which say of what texts they tell."""
+"""``verify check --last-run`` and ``--report``: reports of the last run."""
 
 from __future__ import annotations
 

@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
-from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, models_exit, theorems_of
+from tlaverify.api.model_task import ModelTask, roots_beside
+from tlaverify.check.ledger.coverage import (
+    CheckOutcome,
+    ConfiguredModel,
+    SpecTheorem,
+    models_exit,
+    theorems_of,
+)
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, refusal_exit
@@ -16,8 +23,10 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.models.modelcheck.decision import contradiction
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
-from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.results import Check, Finding, Status
+from tlaverify.models.states.tlc.record import ModelRecord
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +56,18 @@ class ExploredModel:
         return Exit.INCOMPLETE if self.interrupted and code is Exit.PROVED else code
 
     @property
+    def is_reproducible(self) -> bool:
+        """Whether another run on the same inputs would give this result, and have no other effect."""
+        if self.model is None or self.interrupted or self.model.exploration.files.written:
+            return False
+        if (checker := self.model.exploration.checker) is not None and (
+            checker.error or checker.out_of_memory
+        ):
+            return False
+        # The cause may be a file's permissions, which no key covers.
+        return all(outcome.finding.status is not Status.NOT_CHECKED for outcome in self.outcomes)
+
+    @property
     def failures(self) -> list[Diagnostic]:
         """An error for each violation, or else one for the unfinished checks."""
         if violated := [o for o in self.outcomes if o.verdict == "violated"]:
@@ -60,51 +81,50 @@ class ExploredModel:
         return []
 
 
-def read_model(
-    file: Path,
-    project: Project,
-    roots: Sequence[Path],
-    resources: Resources,
-    overrides: ModelRecord = NO_OVERRIDES,
-) -> ConfiguredModel:
+def read_model(file: Path, project: Project, roots: Sequence[Path], resources: Resources) -> ConfiguredModel:
     """Read a model with the roots of a module beside it, or else with ``roots``.  Raises DiagnosticError."""
-    folder = Path(os.path.realpath(overrides.module or file)).parent
-    beside = (m.roots for m in project.modules if Path(os.path.realpath(m.path)).parent == folder)
-    return ConfiguredModel(project.workspace(), file, next(beside, roots), resources, overrides=overrides)
+    return ConfiguredModel(project.workspace(), file, roots_beside(file, project, roots), resources)
 
 
-def explore_models(
-    records: Sequence[ModelRecord],
-    project: Project,
-    run: Run,
-    roots: Sequence[Path],
-    max_states: int,
-    status: Callable[[str], None] = lambda _: None,
-    *,
-    resources: Resources = ONE_PROCESS,
-) -> Iterator[ExploredModel]:
-    """Explore the models one after the other.  The proved theorems of the run may cover their checks.
+class ModelExplorer:
+    """Explores models one after the other.  The proved theorems of the run may cover their checks."""
 
-    records  what the command line says of each model.
-    status  is called with a line about the progress.
+    def __init__(self, project: Project, run: Run, task: ModelTask, resources: Resources) -> None:
+        self._project, self._run, self._task, self._resources = project, run, task, resources
 
-    After Ctrl-C, each remaining model still gets a result, which says that it is not checked.
-    """
-    interrupted, theorems = run.interrupted, None
-    for record in records:
-        file = record.config
+    @cached_property
+    def _theorems(self) -> list[SpecTheorem]:
+        return theorems_of(self._project, self._run)
+
+    def explore(
+        self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
+    ) -> ExploredModel:
+        """``record`` comes from the command line.  After Ctrl-C, the result has what is known."""
+        file, task, model = record.config, self._task, None
         assert file is not None
-        result, model = ExploredModel(file, interrupted=True), None
+
+        def violated(check: Check, finding: Finding) -> None:
+            if model is not None and not model.model.must_violate(check):
+                listener.violated(check, finding)
+
         try:
-            if not interrupted:
-                status(f"reading {result.name}")
-                theorems = theorems_of(project, run) if theorems is None else theorems
-                model = read_model(file, project, roots, resources, record)
-                result = ExploredModel(file, model, tuple(model.outcomes(theorems, max_states, status)))
+            listener.status(f"reading {shown_path(str(file))}")
+            model = ConfiguredModel(
+                self._project.workspace(),
+                file,
+                roots,
+                self._resources,
+                overrides=record,
+                simulation=task.simulation,
+                reach=task.reach,
+            )
+            outcomes = model.outcomes(
+                self._theorems, task.max_states, listener.status, fail_fast=task.fail_fast, violated=violated
+            )
         except DiagnosticError as error:
-            result = ExploredModel(file, problems=tuple(error.diagnostics))
+            return ExploredModel(file, problems=tuple(error.diagnostics))
         except KeyboardInterrupt:
-            interrupted = True
-            if model is not None and model.is_opened:
-                result = ExploredModel(file, model, tuple(model.outcomes_so_far()), interrupted=True)
-        yield result
+            if model is None or not model.is_opened:
+                return ExploredModel(file, interrupted=True)
+            return ExploredModel(file, model, tuple(model.outcomes_so_far()), interrupted=True)
+        return ExploredModel(file, model, tuple(outcomes))

@@ -42,7 +42,7 @@ def parse_transcript(text: str) -> Transcript:
     data = json.loads(text)
     if not isinstance(data, dict) or data.get("format") != FORMAT:
         raise ValueError(f"not a record of format {FORMAT}")
-    transcript = _build(Transcript, data.get("transcript"))
+    transcript = build_value(Transcript, data.get("transcript"))
     assert isinstance(transcript, Transcript)
     return transcript
 
@@ -52,25 +52,25 @@ def _types(kind: type) -> dict[str, Any]:
     return get_type_hints(kind)
 
 
-def _build(kind: Any, value: Any) -> Any:
+def build_value(kind: Any, value: Any) -> Any:
     """Convert ``value`` to the type ``kind``: a dataclass, a tuple or dict, a plain value, or None."""
     origin = get_origin(kind)
     if kind is Place and isinstance(value, list):
-        return Place(*(_build(k, v) for k, v in zip(_types(Place).values(), value, strict=True)))
+        return Place(*(build_value(k, v) for k, v in zip(_types(Place).values(), value, strict=True)))
     if origin is tuple and isinstance(value, list):
-        return tuple(_build(get_args(kind)[0], v) for v in value)
+        return tuple(build_value(get_args(kind)[0], v) for v in value)
     if origin is dict and isinstance(value, dict):
-        return {str(k): _build(get_args(kind)[1], v) for k, v in value.items()}
+        return {str(k): build_value(get_args(kind)[1], v) for k, v in value.items()}
     if origin is Literal and value in get_args(kind):
         return value
     if origin in (Union, types.UnionType):
         (inner,) = (k for k in get_args(kind) if k is not type(None))
-        return None if value is None else _build(inner, value)
+        return None if value is None else build_value(inner, value)
     if isinstance(kind, type) and is_dataclass(kind) and isinstance(value, dict):
         hints = _types(kind)
         if set(value) != set(hints):
             raise ValueError(f"a {kind.__name__} of other parts")
-        return kind(**{name: _build(hint, value[name]) for name, hint in hints.items()})
+        return kind(**{name: build_value(hint, value[name]) for name, hint in hints.items()})
     if kind is float and type(value) in (int, float):
         return float(value)
     if kind in (str, int, bool) and type(value) is kind:

@@ -170,8 +170,12 @@ def rests_on(trusted: Iterable[str], open_facts: Iterable[OpenFact]) -> tuple[st
 
 def models_line(tables: Sequence[CheckTable]) -> str:
     """The result of the TLC models in one line."""
-    counts = Counter[str](row.effect for table in tables for row in table.rows)
-    words = {"holds": "passed", "violated": "violated", "open": "unfinished"}
+    counts = Counter(
+        row.status if (row.effect, row.status) == ("holds", "sampled") else row.effect
+        for table in tables
+        for row in table.rows
+    )
+    words = {"holds": "passed", "sampled": "only sampled", "violated": "violated", "open": "unfinished"}
     parts = [f"{counts[effect]} {word}" for effect, word in words.items() if counts[effect]]
     line = f"{plural(len(tables), 'model')}, {plural(counts.total(), 'check')}"
     line += f": {', '.join(parts)}" if parts else ""

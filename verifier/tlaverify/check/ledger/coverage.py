@@ -12,19 +12,21 @@ from typing import Final
 from tlaverify.check.session.certificate import Conjecture, mismatch
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.find_model import find_model
+from tlaverify.check.session.formulas import read_expressions
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run, TheoremRun
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.diagnostic import Diagnostic, error_at
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources, Simulation
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -110,12 +112,15 @@ class CheckOutcome:
         """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``.
 
         A check that must fail is ``violated as expected``.  If it holds, the expectation is ``violated``.
+        Only a simulation gives ``sampled``, and the gate never simulates.
         """
         decision = self.decision
         if self.must_fail and decision.passed:
             return "violated"
         if self.must_fail and decision.status is Status.VIOLATED and not decision.contradictory:
             return "violated as expected"
+        if decision.status is Status.SAMPLED and not self.must_fail:
+            return "sampled"
         if decision.passed:
             return "proved" if decision.covered else "tested"
         return "violated" if decision.status is Status.VIOLATED else "unfinished"
@@ -126,6 +131,8 @@ class ConfiguredModel:
 
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
     guessed  the module's file, if that is a guess; else None.
+
+    For ``simulation`` and ``reach`` see ``api.model_task.ModelTask``.
     """
 
     def __init__(
@@ -136,16 +143,22 @@ class ConfiguredModel:
         resources: Resources = ONE_PROCESS,
         *,
         overrides: ModelRecord = NO_OVERRIDES,
+        simulation: Simulation | None = None,
+        reach: Sequence[str] = (),
     ) -> None:
         module = overrides.module or module_for(file)
         self.guessed: Final = module if overrides.module is None and is_guessed(file) else None
         model = find_model(workspace, module, roots, file, overrides)
         assert model is not None
-        self._resources: Final = resources
+        if reach:
+            model = replace(model, record=replace(model.record, expect_violation=""))
+        self._resources, self._simulation, self._only_reaches = resources, simulation, bool(reach)
         self.file: Final = file
         self.model: Final[TlcModel] = model
         self.system: Final = model.system()
-        checks = model.checks(self.system)
+        checks = (
+            _targets(workspace, model, (module.parent, *roots), reach) if reach else model.checks(self.system)
+        )
         # Without any check, nothing would say whether the exploration has finished.
         self.checks: Final = (checks or (EVALUATION,)) if self.system.variables else (*checks, ASSUMPTIONS)
         if (expected := model.record.expect_violation) and not any(map(model.must_violate, self.checks)):
@@ -154,16 +167,18 @@ class ConfiguredModel:
     @property
     def is_opened(self) -> bool:
         """Whether the exploration has begun.  Beginning it evaluates the ASSUMEs, which may take long."""
-        return "_exploration" in vars(self)
+        return "exploration" in vars(self)
 
     @cached_property
-    def _exploration(self) -> Exploration:
-        return Exploration(self.model, self.system, self.checks, resources=self._resources)
+    def exploration(self) -> Exploration:
+        return Exploration(
+            self.model, self.system, self.checks, resources=self._resources, simulation=self._simulation
+        )
 
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:
         """The warnings about the model, as far as it has been explored."""
-        return (*question_warnings(self.model, self.system, self.checks), *self._exploration.warnings)
+        return (*question_warnings(self.model, self.system, self.checks), *self.exploration.warnings)
 
     @property
     def files(self) -> set[str]:
@@ -218,7 +233,7 @@ class ConfiguredModel:
             assumed.append(own := self._translate_term(statement, theorem.module))
             if mismatch(Conjecture(self.model.module, own), replace(theorem.module, assumes=()), statement):
                 return Proof(f"{used.name} means something else in the model")
-        return self._exploration.proof(check, assumed)
+        return self.exploration.proof(check, assumed)
 
     def _translate_term(self, term: Term, module: ModuleInfo) -> Term:
         """The term of another module, without the definitions that the model's module lacks."""
@@ -235,16 +250,24 @@ class ConfiguredModel:
         theorems: Iterable[SpecTheorem],
         max_states: int = MAX_STATES,
         status: Callable[[str], None] = lambda _: None,
+        *,
+        fail_fast: bool = True,
+        violated: Callable[[Check, Finding], None] = lambda *_: None,
     ) -> list[CheckOutcome]:
-        """Explore the model until soon after a violation.  Problems of the model come after the checks.
+        """Explore the model.  Problems of the model come after the checks.
 
-        status  is called with a line about the progress.
+        status  is called with a line about the progress; ``violated`` with each violation, at once.
+        fail_fast  whether to end soon after the first violation.
 
         A later call resumes the exploration.
         """
-        exploration, proofs = self._exploration, self._proofs(theorems)
-        exploration.listener = ExplorationListener(status=status)
-        ends_early = not self.model.record.expect_violation or len(self.model.record.selected) == 1
+        exploration, proofs = self.exploration, self._proofs(theorems)
+        exploration.listener = ExplorationListener(violated, status)
+        if self._only_reaches:
+            exploration.reach(max_states)
+            return self._outcomes({})
+        record = self.model.record
+        ends_early = len(record.selected) == 1 if record.expect_violation else fail_fast
         exploration.finish(
             max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=ends_early
         )
@@ -255,7 +278,7 @@ class ConfiguredModel:
         return self._outcomes({})
 
     def _outcomes(self, proofs: Mapping[Check, tuple[SpecTheorem, Proof]]) -> list[CheckOutcome]:
-        exploration = self._exploration
+        exploration = self.exploration
         checks = dict.fromkeys((*self.checks, *exploration.problems()))
         findings = {check: exploration.finding(check) for check in checks} | exploration.problems()
         outcomes = [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
@@ -264,6 +287,17 @@ class ConfiguredModel:
             # The violation has ended the exploration, and nobody has asked for the remaining assertions.
             return [o for o in outcomes if (o.check, o.verdict) != (ASSERTIONS, "unfinished")]
         return outcomes
+
+
+def _targets(
+    workspace: Workspace, model: TlcModel, roots: Sequence[Path], texts: Sequence[str]
+) -> tuple[Check, ...]:
+    """The checks for ``--reach``.  Raises DiagnosticError."""
+    given = [("--reach", text) for text in texts]
+    _, terms = read_expressions(workspace, Path(model.module.path), (*model.record.include, *roots), given)
+    if any(level_of(term, model.module.definitions) is Level.TEMPORAL for term in terms):
+        raise DiagnosticError([Diagnostic("usage", "--reach takes a state predicate or an action")])
+    return tuple(Check(CheckKind.POSSIBLE, text, term) for text, term in zip(texts, terms, strict=True))
 
 
 @lru_cache(maxsize=_MAX_CACHED)

@@ -178,7 +178,8 @@ def unmatched_diagnostics(texts: Iterable[str], names: Iterable[str]) -> list[Di
             f"nothing matches {text!r}",
             hints=(
                 *did_you_mean(text, known),
-                "verify check --list prints all ids; select by MODULE!THEOREM!<1>2, FILE, FILE:LINE or a * pattern",
+                "verify check --list prints all ids; "
+                "select by MODULE!THEOREM!<1>2, FILE, FILE:LINE or a * pattern",
             ),
         )
         for text in texts

@@ -57,14 +57,15 @@ def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     """The trace without the summary; ``first`` is the heading of the first state."""
     layout, named = Layout(width, fields_of(trace)), ValueNames(trace)
     out = [*section(layout, "constants", named(trace.instance.constants))]
-    out += section(layout, first, named(trace.states[0]))
-    pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
+    states = [tuple(values.items()) for values in trace.shown] or [*map(named, trace.states)]
+    out += section(layout, first, states[0])
+    pairs = zip(trace.actions, states, states[1:], strict=False)
     for number, (action, before, after) in enumerate(pairs, 1):
         step = f"  {number}. {action_text(action, whole=True)}"
         heading = textwrap.wrap(
             step, width, subsequent_indent=" " * 8, break_long_words=False, break_on_hyphens=False
         )
-        out += ["", *heading, *changes(layout, named(before), named(after))]
+        out += ["", *heading, *changes(layout, before, after)]
     if trace.loop is not None:
         out += ["", f"  the behaviour {loop_phrase(trace)}"]
     return out

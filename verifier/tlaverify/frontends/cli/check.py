@@ -32,7 +32,7 @@ def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
         raise UsageProblem(f"--only takes proofs or models, not {flags.only!r}")
     if flags.only == "models" and flags.keywords is not None:
         raise UsageProblem("-k selects proof steps, so it cannot be combined with --only models")
+    flags.require_one_task()
+    only = "models" if flags.simulate or flags.reach else flags.only
     settings = read_settings(flags.settings())
-    return run_checks(
-        selectors, flags, settings, flags.reports or (), with_cited, only=flags.only, verbose=flags.verbose
-    )
+    return run_checks(selectors, flags, settings, flags.reports or (), with_cited, only=only)

@@ -25,7 +25,7 @@ from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.advice import Advice
-from tlaverify.frontends.cli.check_models import CheckedModels, check_models
+from tlaverify.frontends.cli.check_models import CheckedModels, ModelRunner
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags, RunFlags
@@ -57,7 +57,6 @@ def run_checks(
     *,
     only: str | None = None,
     with_remarks: bool = False,
-    verbose: bool = False,
 ) -> int:
     """Check the selected steps and TLC models, and report the results; returns the exit code.
 
@@ -67,7 +66,6 @@ def run_checks(
                 used.
     only        "proofs" or "models"; None for both.
     with_remarks  whether warnings and notes are printed even in quiet mode.
-    verbose     whether to print the coverage of each model.
     """
     started = time.perf_counter()
     wanted = formats_of(reports)
@@ -111,9 +109,9 @@ def run_checks(
             run.interrupted or project.unreadable or project.unmatched or files or only == "models"
         ):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
-    models = check_models(
-        [] if run.stopped else files, texts, project, run, settings, console=console, verbose=verbose
-    )
+    model_flags = flags if isinstance(flags, RunFlags) else RunFlags()
+    runner = ModelRunner(project, run, settings, model_flags, console=console, caches=caches)
+    models = runner.check([] if run.stopped else files, texts)
     with reporting():
         run = replace(run, interrupted=run.interrupted or models.interrupted or stop_requested())
         notes = _account_for_files(
@@ -154,6 +152,8 @@ def _select(
     files = {os.path.realpath(str(record.config)): record for own in found.values() for record in own}
     if given != NO_OVERRIDES and not files:
         raise UsageProblem("the flags are about a TLC model, but none is selected")
+    if isinstance(flags, RunFlags) and (flags.itf or flags.graph) and len(files) != 1:
+        raise UsageProblem(f"--itf and --graph need one model, not {len(files)}", "name its .cfg file")
     if only == "proofs":
         return proofs, [], tuple(filter(is_configuration, texts)), set()
     unmatched = tuple(text for text in texts if proofs is None and not found.get(text))

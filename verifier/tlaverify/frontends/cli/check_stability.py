@@ -1,4 +1,4 @@
-"""``verify check --stability [SELECTOR...]``: find proofs that depend on a seed, an order, a name or a solver's
+"""``verify check --stability``: find proofs that depend on a seed, an order, a name or a solver's
 version."""
 
 from __future__ import annotations

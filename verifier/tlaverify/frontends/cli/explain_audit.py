@@ -1,4 +1,4 @@
-"""``verify explain --audit [SELECTOR...]``: show what each theorem depends on, with the chain of theorems that leads
+"""``verify explain --audit``: show what each theorem depends on, with the chain of theorems that leads
 there."""
 
 from __future__ import annotations

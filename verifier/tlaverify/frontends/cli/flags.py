@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+import os
 import typing
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
@@ -16,6 +17,8 @@ from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
     import typer
+
+    from tlaverify.api.model_task import ModelTask
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,9 +85,9 @@ class ProofFlags(Flags):
         int | None,
         typer.Option(metavar="MIB", help="The memory limit of a solver or a model (default 2048)."),
     ] = None
-    seed: Annotated[int | None, typer.Option(metavar="N", help="The solvers' random seed (default 0).")] = (
-        None
-    )
+    seed: Annotated[
+        int | None, typer.Option(metavar="N", help="The seed of the solvers (default 0), or of a simulation.")
+    ] = None
     solver: Annotated[
         str | None, typer.Option(metavar="NAMES", help="Comma-separated solvers (default z3,cvc5).")
     ] = None
@@ -93,7 +96,7 @@ class ProofFlags(Flags):
     ] = None
     fail_fast: Annotated[
         bool | None,
-        typer.Option("--fail-fast", "-x", help="Stop at the first obligation that is not proved."),
+        typer.Option("--fail-fast", "-x", help="Stop at the first unproved obligation or violation."),
     ] = None
     cache_dir: Annotated[
         str | None,
@@ -219,6 +222,50 @@ class RunFlags(ModelFlags, ConfirmFlags):
             help="Check only this in a model; may be repeated.",
         ),
     ] = None
+
+    simulate: Annotated[bool, typer.Option("--simulate", help="Check random behaviours, not all states.")] = (
+        False
+    )
+    runs: Annotated[
+        int | None, typer.Option(metavar="N", help="With --simulate: the behaviours (default 1000).")
+    ] = None
+    depth: Annotated[
+        int | None, typer.Option(metavar="N", help="With --simulate: the steps of each (default 100).")
+    ] = None
+    reach: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PREDICATE", help="Instead of checking, print a shortest trace to it."),
+    ] = None
+    graph: Annotated[
+        Path | None, typer.Option(metavar="FILE.dot", help="Write the state graph for Graphviz.")
+    ] = None
+    itf: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="Write the first trace in Apalache's format ITF.")
+    ] = None
+
+    def require_one_task(self) -> None:
+        """Raises UsageProblem for flags that would have no effect."""
+        for flag, number in (("--runs", self.runs), ("--depth", self.depth)):
+            if number is not None and (number < 1 or not self.simulate):
+                raise UsageProblem(f"{flag} takes a positive number, and needs --simulate")
+        if self.reach and (self.properties or self.expect_violation):
+            raise UsageProblem("--reach replaces the checks of the model, so none can be selected")
+        if (self.simulate or self.reach) and (self.only == "proofs" or self.keywords):
+            raise UsageProblem("--simulate and --reach are about models, not proofs")
+        for file in filter(None, (self.graph, self.itf)):
+            if file.suffix in (".tla", ".cfg"):
+                raise UsageProblem(f"{file} would be overwritten", "name a .dot file or a .json file")
+
+    def task(self, max_states: int, fail_fast: bool) -> ModelTask:
+        """What to do with each model.  A simulation without --seed gets a new one."""
+        from tlaverify.api.model_task import ModelTask
+        from tlaverify.models.modelcheck.resources import Simulation
+
+        usual, simulation = Simulation(), None
+        if self.simulate:
+            seed = int.from_bytes(os.urandom(3)) if self.seed is None else self.seed
+            simulation = Simulation(self.runs or usual.runs, self.depth or usual.depth, seed)
+        return ModelTask(max_states, fail_fast, simulation, tuple(self.reach or ()))
 
     def record(self) -> ModelRecord:
         return replace(ModelFlags.record(self), properties=tuple(self.properties or ()))

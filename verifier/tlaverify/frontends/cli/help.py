@@ -14,6 +14,7 @@ COMMANDS: Final = {
         "all": "Check all TLC models and proofs of the project",
         "infer": "Find a bug in a TLC model, or prove it for every size",
         "translate": "Translate PlusCal algorithms to TLA+",
+        "eval": "Print the value of an expression",
         "ledger": "Record what is proved, and check against that record in CI",
         "init": "Set up a repository, or create an example module",
     },

@@ -1,4 +1,4 @@
-"""The record of a project's last run, for ``verify check --last-run``.  It is never used to prove anything."""
+"""The record of a project's last run, for ``verify check --last-run``.  It never proves anything."""
 
 from __future__ import annotations
 

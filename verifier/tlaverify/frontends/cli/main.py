@@ -40,6 +40,7 @@ from tlaverify.frontends.cli import (
 )
 from tlaverify.frontends.cli import version as versions
 from tlaverify.frontends.cli.check import verify_all, verify_check
+from tlaverify.frontends.cli.eval import EvalFlags, verify_eval
 from tlaverify.frontends.cli.flags import RunFlags, with_flags
 from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
 from tlaverify.frontends.cli.modes import current_spelling
@@ -72,6 +73,9 @@ _command("check")(
         "SELECTOR",
         "A module, a .cfg file, a folder, MODULE!THEOREM[!<1>2], FILE:LINE, or a pattern with *.",
     )
+)
+_command("eval")(
+    with_flags(EvalFlags, verify_eval, "EXPRESSION [MODULE.tla]", "A constant expression, in quotes.")
 )
 _command("translate")(translate.command)
 _command("list", hidden=True)(check_list.command)

@@ -21,19 +21,19 @@ def state_of(path: Path) -> str:
     return DISK.state(path)
 
 
-def stays_inside(path: Path, folders: Iterable[Path]) -> bool:
-    """Whether a module's path, which may be a link, leads into one of the folders or stays in its project.
+def project_folder(file: Path) -> Path:
+    """The nearest folder with settings or a repository; else the working directory, or the file's own."""
+    above = (file.parent.resolve() / file.name).parents
+    marked = (f for f in above if (f / "tlaverify.toml").is_file() or (f / ".git").exists())
+    return next(marked, Path.cwd() if Path.cwd() in above else above[0])
 
-    The project is the nearest folder above the path with ``.git`` or ``tlaverify.toml``.  Without one, it is
-    the working directory, if that contains the path.
-    """
+
+def stays_inside(path: Path, folders: Iterable[Path]) -> bool:
+    """Whether a module's path, which may be a link, leads into one of the folders or stays in its project."""
     real = Path(os.path.realpath(path))
     if any(real.is_relative_to(folder.resolve()) for folder in folders):
         return True
-    above = (path.parent.resolve() / path.name).parents
-    marked = (f for f in above if (f / ".git").exists() or (f / "tlaverify.toml").exists())
-    project = next(marked, Path.cwd())
-    return real.suffix == ".tla" and project in above and real.is_relative_to(project)
+    return real.suffix == ".tla" and real.is_relative_to(project_folder(path))
 
 
 class Files:

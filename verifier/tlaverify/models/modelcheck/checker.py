@@ -20,7 +20,14 @@ from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.postconditions import postcondition_holds
 from tlaverify.models.modelcheck.recompute import recompute_sample
-from tlaverify.models.modelcheck.resources import NO_MEMORY, ONE_PROCESS, MemoryLimit, MemoryWatch, Resources
+from tlaverify.models.modelcheck.resources import (
+    NO_MEMORY,
+    ONE_PROCESS,
+    MemoryLimit,
+    MemoryWatch,
+    Resources,
+    Simulation,
+)
 from tlaverify.models.modelcheck.results import (
     Check,
     CheckKind,
@@ -30,6 +37,7 @@ from tlaverify.models.modelcheck.results import (
     Status,
 )
 from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.state_graph import LabelledGraph, label_graph
 from tlaverify.models.modelcheck.traversal import ITERATIONS_PER_STATE, STATES_PER_BATCH, Traversal
 from tlaverify.models.modelcheck.violations import unconfirmed
 from tlaverify.models.modelcheck.workers import WaveWorkers
@@ -47,6 +55,8 @@ _LIVENESS_GROWTH: Final = 8
 _ELEMENTS_PER_TRANSITION: Final = 3
 """So many elements of a new value count as one transition.  This is an estimate, not a measurement."""
 _WALK_LENGTH: Final = 200
+_SIMULATED_ROOTS: Final = 100_000
+"""Listing more initial states would take longer than the walks."""
 
 
 class ModelChecker:
@@ -79,6 +89,7 @@ class ModelChecker:
         self._workers: Final = WaveWorkers(self._space, self._memory, lambda: progress(self._reached))
         self._reached = ExplorationProgress(0, 0, 0)
         self._charged_elements = 0
+        self._is_simulated = False
         self._checks: Final = Checks(
             model,
             self._space,
@@ -175,6 +186,8 @@ class ModelChecker:
             # The search for lassos has found no fair continuation, but it has not seen all states.
             reason = "a trace violates it, unless fairness rules that out; omit fairness to see the trace"
             return Finding(Status.NOT_CHECKED, coverage, reason=reason)
+        if self._is_simulated:
+            return Finding(Status.SAMPLED, coverage)
         if check in self._checks.liveness and coverage.constraints and coverage.complete:
             return Finding(Status.WITHIN_CONSTRAINT, coverage)
         if coverage.complete:
@@ -185,7 +198,7 @@ class ModelChecker:
     def _at_the_end(self, check: Check, coverage: Coverage) -> Finding:
         """The finding of a check that only a complete exploration can violate."""
         assert check.formula is not None
-        if not coverage.complete:
+        if not coverage.complete and not (self._is_simulated and check.kind is CheckKind.POSTCONDITION):
             lacking = "no witness" if check.kind is CheckKind.POSSIBLE else "the exploration does not end"
             if self.error is not None:
                 return not_checked(coverage, self.error)
@@ -202,7 +215,7 @@ class ModelChecker:
             return not_checked(coverage, error)
         deepest = self._graph.newest
         if holds:
-            finding = Finding(Status.TRUE_IN_ALL, coverage)
+            finding = Finding(Status.SAMPLED if self._is_simulated else Status.TRUE_IN_ALL, coverage)
         elif deepest is not None and self._checks.rejected_line(deepest):
             violation = self._checks.violation(self._graph.path(deepest), check.formula)
             finding = Finding(Status.VIOLATED, coverage, violation)
@@ -374,3 +387,31 @@ class ModelChecker:
                     self._workers.pulse()
         finally:
             self._graph.walk = []
+
+    def simulate(self, simulation: Simulation, limit: int) -> None:
+        """Check random behaviours instead of exploring.  ``limit`` bounds the initial states."""
+        graph, traversal, chance = self._graph, self._traversal, Random(simulation.seed)
+        steps = simulation.runs * simulation.depth
+        try:
+            with self._limited(limit + steps):
+                traversal.start_simulation(min(limit, _SIMULATED_ROOTS))
+                while graph.roots and graph.walks < simulation.runs and self._checks.wanted:
+                    graph.walks += 1
+                    graph.walk = [chance.choice(graph.roots)]
+                    while len(graph.walk) <= simulation.depth and traversal.simulate_step(chance):
+                        pass
+                    self._take_stock()
+                graph.walk = []
+                self._check_liveness(limit, parallel=False)
+                self._is_simulated = not self._checks.failures
+        finally:
+            graph.walk = []
+
+    def labelled_graph(self) -> LabelledGraph:
+        """The known states, and the steps between them.  Raises NotExplored."""
+
+        def allows(key: int, after: int) -> bool:
+            return all(holds(key, after) for _, holds in self._traversal.action_constraints)
+
+        with self.model.instance.run.without_effects():
+            return label_graph(self._space, self._graph, allows)

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import Term, builtin, is_builtin
+from tlaverify.kernel.term import Term, builtin, is_builtin, negation
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.logs import rejected_line
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -164,7 +164,8 @@ class Checks:
                     self.fault([*self._graph.path(parent), after], error, test.check.formula)
                 continue
             if test.check.kind is CheckKind.POSSIBLE:
-                self._close(test.check, Finding(Status.WITNESSED, self._coverage()))
+                witness = self.violation([*self._graph.path(parent), after], negation(test.atom.term)).trace
+                self._close(test.check, Finding(Status.WITNESSED, self._coverage(), witness=witness))
                 continue
             if test.tentative:
                 self.false_if_fair.add(test.check)

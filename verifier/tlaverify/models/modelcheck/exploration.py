@@ -23,7 +23,7 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
-from tlaverify.language.semantics.readings import two_readings
+from tlaverify.language.semantics.readings import name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import (
@@ -34,7 +34,7 @@ from tlaverify.models.modelcheck.fairness import (
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources, Simulation
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -49,7 +49,8 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.models.modelcheck.warnings import replaced_in_instances, varying_constants
+from tlaverify.models.modelcheck.warnings import changed_overrides, replaced_in_instances, varying_constants
+from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.warnings import first_difference
@@ -93,6 +94,7 @@ class Exploration:
 
     checks   what to check, besides what is checked in every model (``problems``).
     assumed  further conditions on the constants.  If one is false, the model is not explored.
+    simulation  if given, ``finish`` checks only these random behaviours.
     """
 
     def __init__(
@@ -104,6 +106,7 @@ class Exploration:
         assumed: Iterable[Hypothesis] = (),
         *,
         resources: Resources = ONE_PROCESS,
+        simulation: Simulation | None = None,
     ) -> None:
         self._resources: Final = resources
         self.model: Final = model
@@ -122,16 +125,22 @@ class Exploration:
         self._hidden: dict[Check, Finding] = {}
         self._unreduced: ModelChecker | None = None
         self._walked_early = False
+        self._changed: list[Symbol] = []
+        self._simulation: Final = simulation
         self._open(tuple(assumed))
 
     def _open(self, assumed: Sequence[Hypothesis]) -> None:
         name = self.model.name
         try:
-            configured = with_level_variable(self.model.finite(self._system))
+            configured = self.model.finite(self._system)
         except DiagnosticError as error:
             self.refusal = tuple(error.diagnostics)
             self._problems[MODEL] = self._give_up(error.diagnostics[0].message)
             return
+        if self._simulation is not None:
+            configured = replace(configured, symmetry=None, view=None)
+            configured.instance.run.config |= self._simulation.config()
+        configured = with_level_variable(configured)
         finite = self._finite = without_large_symmetry(configured)
         if finite is not configured:
             message = f"SYMMETRY of {name} is not used, because it has too many permutations"
@@ -139,6 +148,7 @@ class Exploration:
         for constant in varying_constants(finite.instance):
             message = f"{name} replaces the constant {constant.name} by something that is not constant"
             self._warn(message, "TLC may refuse this model")
+        self._check_copies(finite)
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -157,6 +167,22 @@ class Exploration:
             self._warn(
                 message, "TLC uses it, and may then miss a violation or report one that does not exist"
             )
+
+    def _check_copies(self, finite: FiniteModel) -> None:
+        """Whether TLC reads a changed definition in a copy of a library module depends on its class path."""
+        terms = [self._system.specification, *self._system.assumed, *finite.constraints.values()]
+        terms += (*finite.action_constraints.values(), *(c.formula for c in self._checks if c.formula))
+        used = symbols_under(terms, finite.instance.definitions)
+        self._changed = [
+            *changed_overrides(self.model, (s for s in used if s not in finite.instance.replaced))
+        ]
+        for symbol in self._changed:
+            module, name = name_in_tlc(symbol)
+            message = f"{module}.tla defines {name} differently from the library, but TLC may use its own"
+            if override_of(symbol) is None:
+                self._add_problem(MODEL, message, ("rename the operator, or remove the copy",))
+            else:
+                self._warn(message, "so does this exploration; rename the operator to use your definition")
 
     def _check_assumptions(self, finite: FiniteModel) -> bool:
         """Evaluate the ASSUMEs.  Returns whether none is false.  As in TLC, an AXIOM does not count."""
@@ -266,7 +292,7 @@ class Exploration:
         instance, terms = self._finite.instance, [self._system.specification, *terms]
         used, own = symbols_under(terms, instance.definitions), instance.own_definitions
         differing = first_difference([*terms, *(own[symbol].body for symbol in used if symbol in own)])
-        differing = differing or next((s.name for s in used if _reads_run(s)), "")
+        differing = differing or next((s.name for s in used if _reads_run(s) or s in self._changed), "")
         if differing:
             yield f"TLC evaluates {differing} differently from its definition"
         for formula in assumptions:
@@ -338,6 +364,12 @@ class Exploration:
         """
         if (checker := self.checker) is None:
             return
+        if self._simulation is not None:
+            checker.simulate(self._simulation, max_states)
+            if not checker.coverage.states and checker.error is None:
+                self._add_problem(INITIAL, "none was found")
+            checker.recompute_sample()
+            return
         covered = [check for check, proof in proofs.items() if not proof.gap]
         sparingly = all(check in covered or not checker.is_open(check) for check in self._checks)
         limit = min(max_states, _FIRST_STATES)
@@ -366,6 +398,26 @@ class Exploration:
                 self._check_fairness(checker, max_states)
         except MemoryLimit as limit_reached:
             self._add_problem(FAIRNESS, f"none was found, and {limit_reached}")
+
+    def reach(self, max_states: int) -> None:
+        """Like ``finish``, but end soon after each check has its witness."""
+        checker, limit = self.checker, 0
+        if self._simulation is not None:
+            self.finish(max_states, {})
+            return
+        while (
+            checker
+            and checker.needs_states
+            and any(map(checker.is_open, self._checks))
+            and limit < max_states
+        ):
+            limit = min(max_states, 2 * limit + _FIRST_STATES)
+            self.explore(limit, parallel=True)
+
+    @property
+    def files(self) -> DataFiles:
+        """The data that the specification has read and written."""
+        return DataFiles() if self._finite is None else self._finite.instance.run.files
 
     def _check_fairness(self, checker: ModelChecker, max_states: int) -> None:
         coverage = checker.coverage

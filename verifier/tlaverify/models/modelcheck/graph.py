@@ -36,6 +36,13 @@ class NumberedEdges:
             numbered = tuple(map(number, row))
             self.following[numbered[0]] = numbered
 
+    def add_step(self, key: int, after: int) -> None:
+        """Record a single step.  Both of its states count as expanded."""
+        source, target = self.numbers[key], self.numbers[after]
+        self.following.setdefault(target, (target,))
+        if target not in self.following[source]:
+            self.following[source] += (target,)
+
     def expanded(self) -> list[int]:
         """The keys of the expanded states, in the order in which they were added."""
         return [*map([*self.numbers].__getitem__, self.following)]
@@ -54,6 +61,7 @@ class ExploredGraph:
     found        the same for the steps that have led to a new state.
     newest       the state that was found last.
     walk         the keys of the current random walk; empty during the breadth-first search.
+    walks        the number of walks that a simulation has begun.
     is_started   whether all initial states are known.
     queued_after  for each expanded state, the length of the queue then, if a liveness property may read it.
     """
@@ -68,6 +76,7 @@ class ExploredGraph:
     found: Counter[int] = field(default_factory=Counter)
     newest: int | None = None
     walk: list[int] = field(default_factory=list)
+    walks: int = 0
     is_started: bool = False
     queued_after: dict[int, int] = field(default_factory=dict)
     _measured: dict[int | None, int] = field(default_factory=dict)
@@ -88,7 +97,9 @@ class ExploredGraph:
         return path[::-1]
 
     def level(self, key: int) -> int:
-        """``TLCGet("level")`` in an explored state."""
+        """``TLCGet("level")`` in an explored state, or at the end of the current walk."""
+        if self.walk and key == self.walk[-1]:
+            return len(self.path(key))
         known: int | None = key
         steps = 0
         while known is not None and known not in self._measured:  # earlier results shorten a very long way
@@ -110,6 +121,7 @@ class ExploredGraph:
             "diameter": max(1, self.depth()),
             "duration": 0,
             "worker": 0,
+            "traces": self.walks,
         }
 
     def depth(self) -> int:

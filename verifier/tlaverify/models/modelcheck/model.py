@@ -60,6 +60,8 @@ class FiniteModel:
     action_constraints  by name, the actions outside which steps are not taken.
     symmetry, view      the terms of SYMMETRY and VIEW.
     other_behaviours    whether replacements give the specification another Init, Next or fairness.
+    alias               the record that traces show instead of a state.
+    modules             the modules of the program, which has the originals of instantiated definitions.
     """
 
     instance: Instance
@@ -69,6 +71,8 @@ class FiniteModel:
     symmetry: Term | None = None
     view: Term | None = None
     other_behaviours: bool = False
+    alias: Term | None = None
+    modules: tuple[ModuleInfo, ...] = ()
 
     def replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
         r"""The definitions under the specification and these terms that the configuration replaces.
@@ -281,7 +285,7 @@ class TlcModel:
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
         system = in_module(system, self.module)
         self._require_no_merged_comparison()
-        configuration = replace(self.configuration, names=(*self.configuration.names, *self._identifiers()))
+        configuration = self.ordered_configuration()
         instance = instance_of(system, configuration, self.place)
         if valued := next((s for s in instance.constants if s.level is Level.TEMPORAL), None):
             raise error_at(
@@ -305,9 +309,15 @@ class TlcModel:
             action_constraints=dict(self._formulas("action_constraints", Level.ACTION)),
             symmetry=next(iter(symmetry.values()), None),
             view=next(iter(view.values()), None),
+            alias=next((term for _, term in self._formulas("alias", Level.ACTION)), None),
+            modules=tuple(m for top in self.program.modules.values() for m in top.with_nested),
             other_behaviours=(system.init, system.next, system.fairness)
             != (written.init, written.next, written.fairness),
         )
+
+    def ordered_configuration(self) -> Configuration:
+        """The configuration, with all names that decide TLC's order of values."""
+        return replace(self.configuration, names=(*self.configuration.names, *self._identifiers()))
 
     def _identifiers(self) -> Iterator[str]:
         """The identifiers in the order in which TLC reads them.  It orders fields and strings in this way."""

@@ -1,10 +1,10 @@
-"""The processes and the memory that an exploration may use."""
+"""The processes, memory and random behaviours that an exploration may use."""
 
 from __future__ import annotations
 
 import os
 import time
-from typing import Final
+from typing import Any, Final
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.memory import available, resident
@@ -39,6 +39,19 @@ class Resources:
 
 
 ONE_PROCESS: Final = Resources()
+
+
+@dataclass(frozen=True, slots=True)
+class Simulation:
+    """``runs`` random behaviours of at most ``depth`` steps each.  The ``seed`` determines them."""
+
+    runs: int = 1000
+    depth: int = 100
+    seed: int = 0
+
+    def config(self) -> dict[Any, int | str]:
+        """The fields of ``TLCGet("config")``."""
+        return {"mode": "simulate", "traces": self.runs, "depth": self.depth, "seed": str(self.seed)}
 
 
 class MemoryLimit(Exception):

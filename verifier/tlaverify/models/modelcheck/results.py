@@ -61,6 +61,8 @@ class Status(Enum):
     TRUE_SO_FAR = "true in the first states"
     WITHIN_CONSTRAINT = "no violation within the constraint"
     """For a liveness property in a graph from which a constraint has removed states or steps."""
+    SAMPLED = "sampled"
+    """A simulation has found no violation.  That is no pass."""
     WITNESSED = "witnessed"
     """For ``_POSSIBLE``: a reachable state or step satisfies the predicate."""
     NOT_CHECKED = "not checked"
@@ -172,6 +174,7 @@ class Finding:
     model_refused  why the TLC model was not explored, if the finding is about a small instance instead.
     failed     whether an error has kept the check from being evaluated in some states.
     hidden_by  ``SYMMETRY`` and ``VIEW``, if the violation was found only without them.
+    witness    for ``_POSSIBLE``, a behaviour that reaches it.
     """
 
     status: Status
@@ -183,6 +186,7 @@ class Finding:
     model_refused: str = ""
     failed: bool = False
     hidden_by: tuple[str, ...] = ()
+    witness: Trace | None = None
 
     @property
     def passed(self) -> bool:

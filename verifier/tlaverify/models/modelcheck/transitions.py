@@ -139,7 +139,7 @@ class CachedTransitions:
             number,
             instance.action(number),
             active=[i for i, variable in enumerate(variables) if variable in used],
-            depends=self._space.projection(variables if reads_run else used),  # a level is of a whole state
+            depends=self._space.projection(used),
             reads_run=reads_run,
             trackable=instance.is_trackable(formula),
         )
@@ -207,7 +207,7 @@ class CachedTransitions:
         space, action = self._space, case.action
         action.misses += 1
         if not case.codes:
-            if not action.stores:
+            if not action.stores or action.reads_run:
                 changes = self._changes(action, key)
                 return [(action.number, change) for change in changes] if changes else ()
             changes, reads = self._changes(action, key), [action.depends.cells]

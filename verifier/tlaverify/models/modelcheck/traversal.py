@@ -314,3 +314,43 @@ class Traversal:
         if allowed:
             self._graph.walk.append(chance.choice(allowed))
         return bool(allowed)
+
+    def simulate_step(self, chance: Random) -> bool:
+        """Like ``walk_on``, but the graph keeps the walk, so that lassos can be found in it.
+
+        As in TLC, an action is drawn first, and then one of its steps.
+        """
+        graph, failures = self._graph, self._checks.failures
+        key = graph.walk[-1]
+        steps = self._space.transitions.steps(key, self._checks.failed)
+        if not steps and failures == self._checks.failures:
+            self._checks.deadlock(key)
+        by_action: dict[int, list[int]] = {}
+        for action, change in steps:
+            by_action.setdefault(action, []).append(key ^ change)
+        for action in chance.sample([*by_action], len(by_action)):
+            following = [after for after in dict.fromkeys(by_action[action]) if self._step(key, after)]
+            # Stuttering wastes the walk, unless the level tells the two states apart.
+            if following := [after for after in following if after != key or self.reads_run]:
+                self._take(action, key, chance.choice(following))
+                return True
+        return False
+
+    def _take(self, action: int, key: int, after: int) -> None:
+        graph = self._graph
+        self.walked += 1
+        graph.taken[action] += 1
+        graph.found[action] += after not in graph.parents
+        graph.parents.setdefault(after, key)
+        graph.walk.append(after)
+        if self._checks.liveness:
+            graph.edges.add_step(key, after)
+
+    def start_simulation(self, limit: int) -> None:
+        """Visit up to ``limit`` initial states."""
+        graph = self._graph
+        while not graph.is_started and len(graph.parents) < limit and self._checks.wanted:
+            self._start(min(limit, len(graph.parents) + STATES_PER_BATCH))
+            self._workers.pulse()
+        for root in graph.roots if self._checks.liveness else ():
+            graph.edges.add_step(root, root)

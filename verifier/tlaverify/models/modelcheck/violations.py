@@ -14,6 +14,7 @@ from tlaverify.models.modelcheck.evaluator import ModelEvaluator
 from tlaverify.models.modelcheck.liveness import StateLasso
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import Violation
+from tlaverify.models.modelcheck.shown import shown_states
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_lasso
 from tlaverify.models.states.assuming import continuations
@@ -46,7 +47,15 @@ def violation_of(
     given = (*doubts, *_readings(model, states, goal, false))
     values = tuple(dict(zip(instance.system.variables, state, strict=True)) for state in states)
     violation = Violation(
-        Trace(instance, goal, states=values, actions=actions, given=given, loop=loop),
+        Trace(
+            instance,
+            goal,
+            states=values,
+            actions=actions,
+            given=given,
+            loop=loop,
+            shown=shown_states(model, states, goal),
+        ),
         loop is None,
         not doubts,
     )

@@ -9,11 +9,13 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Kind, Level, Symbol
+from tlaverify.language.semantics.copies import differences
 from tlaverify.language.semantics.elaborate import FormulaFact, resolve_fact
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.language.semantics.readings import original_name
+from tlaverify.language.semantics.readings import is_project_copy, name_in_tlc, original_name
 from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
@@ -21,6 +23,7 @@ from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.model import TlcModel, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.table import AS_DEFINED, override_of
 from tlaverify.models.systems.system import TransitionSystem
 
 _COMMUNITY_MODULES: Final = frozenset(
@@ -117,6 +120,21 @@ def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
                 notes=("TLC keeps the old definition in an instantiated module",),
                 hints=(f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both",),
             )
+
+
+def changed_overrides(model: TlcModel, used: Iterable[Symbol]) -> Iterator[Symbol]:
+    """The operators that TLC implements itself, and that a project's copy defines otherwise."""
+    by_module: dict[str, dict[str, Symbol]] = {}
+    for symbol in filter(is_project_copy, used):
+        module, name = name_in_tlc(symbol)
+        row = override_of(symbol)
+        # The text of a placeholder means nothing, in a copy as in the library.
+        if name in AS_DEFINED.get(module, ()) or (row is not None and not row.placeholder):
+            by_module.setdefault(module, {})[name] = symbol
+    for module, symbols in by_module.items():
+        original, copy = load_module(module).main, model.program.modules[module]
+        names = (ours.symbol.name for ours, _, _ in differences([(original, copy)]))
+        yield from (symbols[name] for name in names if name in symbols)
 
 
 def varying_constants(instance: Instance) -> Iterator[Symbol]:

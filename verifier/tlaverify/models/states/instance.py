@@ -71,7 +71,7 @@ class Notes(NamedTuple):
     relied: tuple[str, ...]
     cut: bool
     printed: tuple[str, ...]
-    digests: Mapping[Path, str]
+    files: Mapping[Path, str]
 
 
 class Instance:
@@ -168,13 +168,13 @@ class Instance:
     def take_notes(self) -> Notes:
         """What this copy of an instance has met in a worker, for ``note_all`` in the main process."""
         printed, self.run.printed = tuple(self.run.printed), {}
-        return Notes(self.departures, self.relied, self.reach.cut, printed, self.run.files.digests)
+        return Notes(self.departures, self.relied, self.reach.cut, printed, self.run.files.states)
 
     def note_all(self, notes: Notes) -> None:
         self._meaning.departures.update(dict.fromkeys(notes.departures))
         self._writer.facts.relied.update(dict.fromkeys(notes.relied))
         self.reach.cut |= notes.cut
-        self.run.files.digests.update(notes.digests)
+        self.run.files.states.update(notes.files)
         for line in notes.printed:
             self.run.add_line(line)
 

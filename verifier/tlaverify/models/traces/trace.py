@@ -35,6 +35,7 @@ class Trace:
     loop     for a lasso, the index of the state from which the behaviour repeats for ever.  The last state is
              that state again; if ``loop`` is the last index, the behaviour stutters there.
     fault    what goes wrong in the last state if ``goal`` does not say it: ``a deadlock``.
+    shown    what to print for each state, if that is not just its variables (``modelcheck/shown.py``).
 
     ``goal`` is a state predicate that is false in the last state, or a temporal formula.
     """
@@ -46,6 +47,7 @@ class Trace:
     given: tuple[str, ...] = ()
     loop: int | None = None
     fault: str = ""
+    shown: tuple[dict[str, Value], ...] = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)

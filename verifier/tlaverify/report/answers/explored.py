@@ -7,7 +7,9 @@ from typing import Final, Literal
 
 from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.session.transcript import CheckRow, CheckTable
-from tlaverify.models.modelcheck.results import Status
+from tlaverify.explain.render.trace_text import path_lines
+from tlaverify.kernel.words import plural
+from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.modelcheck.warnings import is_about_initial_states
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.report.answers.answer_text import violation_lines
@@ -18,6 +20,7 @@ from tlaverify.search.answers.answer import CheckAnswer
 _EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
     "proved": "holds",
     "tested": "holds",
+    "sampled": "holds",
     "violated as expected": "holds",
     "violated": "violated",
     "unfinished": "open",
@@ -52,5 +55,13 @@ def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRo
         summary=text,
         effect=_EFFECTS[outcome.verdict],
         place=finding.place or system.place,
-        trace="" if finding.violation is None or expected else "\n".join(violation_lines(answer, width)),
+        trace="" if expected else trace_text(check, finding, width),
     )
+
+
+def trace_text(check: Check, finding: Finding, width: int) -> str:
+    """The behaviour that violates or witnesses the check; empty if there is none."""
+    if (witness := finding.witness) is not None:
+        headline = f"{check.name} is reached after {plural(len(witness.actions), 'step')}"
+        return "\n".join([headline, *path_lines(witness, "initial state", width)])
+    return "" if finding.violation is None else "\n".join(violation_lines(CheckAnswer(check, finding), width))

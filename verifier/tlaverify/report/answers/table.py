@@ -113,6 +113,8 @@ def _summary(answer: CheckAnswer, no_proof: str) -> str:
             return f"violated: {finding.reason}{where}"
         case Status.VIOLATED:
             return _summarise_violation(answer) + _missing(answer, ";")
+        case Status.SAMPLED:
+            return f"only sampled: no violation in {plural(coverage.walked, 'step')} through {coverage.count}"
         case Status.WITNESSED:
             return "witnessed in the model"
         case Status.NOT_CHECKED if answer.violation is not None:

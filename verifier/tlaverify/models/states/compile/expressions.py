@@ -364,6 +364,8 @@ class TermCompiler:
                 raise self.refuse(term)
             own, args = found
             return write(let((own,), Apply(own.symbol, args)), here)
+        if definition.recursive and lets.hides_primed_parameter(definition, self.facts.definitions):
+            raise self.refuse(term, "the recursive operator may prime its parameter")
         by_name = not self.facts.by_value(definition) or any(self.may_be_raw(a, here) for a in term.args)
         if by_name and not definition.recursive:
             with self.source.inside(definition.symbol):

@@ -10,7 +10,7 @@ from tlaverify.kernel.binders import fresh_like, lambda_, open_first
 from tlaverify.kernel.binders import let as let_term
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin_of, ref
 from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
 
@@ -64,6 +64,8 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
                 found |= part.free
             elif is_builtin_of(part, ("[]_", "<<>>_")):
                 found |= part.args[1].free
+            elif any(_primes_parameter(argument, definitions) for argument in part.args):
+                found |= part.free
             elif part.op.kind is Kind.BOUND:
                 calls.append(part)
     size = 0
@@ -74,6 +76,18 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
             if not found.isdisjoint(d.params):
                 found.update(s for call in calls if call.op == d.symbol for a in call.args for s in a.free)
     return found
+
+
+def _primes_parameter(operator: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    return isinstance(operator, Lambda) and not _primed(operator.body, definitions).isdisjoint(
+        operator.params
+    )
+
+
+def hides_primed_parameter(d: Definition | LetDef, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether a parameter reaches a LAMBDA that primes it.  SANY's rule for recursions overlooks that."""
+    calls = (part for part in subterms(d.body) if isinstance(part, Apply) and part.free)
+    return any(_primes_parameter(argument, definitions) for call in calls for argument in call.args)
 
 
 def inline(d: LetDef, rest: Term) -> Term:
@@ -111,6 +125,8 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
 def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: _Write) -> tuple[str, Var]:
     if d.recursive and d.symbol in _primed(d.body, w.facts.definitions):
         raise w.refuse(d.body, f"{d.symbol.name} primes its own recursive call")
+    if d.recursive and hides_primed_parameter(d, w.facts.definitions):
+        raise w.refuse(d.body, f"the recursive {d.symbol.name} may prime its parameter")
     truth = w.facts.formula(d.body)
     delayed = tuple(not needed for needed in w.facts.needed(d))
     itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -10,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
 _DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
@@ -31,7 +31,7 @@ class DataFiles:
     bases        the folders in which a relative name is looked up.  A new file goes into the first.
     allowed      the folders whose files may be used.
     environment  the variables of ``IOEnv``; None if it has no value.
-    digests      the SHA-256 of each file that was looked for; empty for one that does not exist.
+    states       the state of each path that was looked at (``semantics.files.state_of``).
     written      the parts of the new text of each file.  Only ``save`` writes them.
     parsed       for each file, the values that were read from it, by format.
     lines        for the ``id`` of each entry of a log, the entry and its place.
@@ -41,7 +41,7 @@ class DataFiles:
     allowed: Sequence[Path] = ()
     environment: Mapping[str, str] | None = None
     reads_environment: bool = False
-    digests: dict[Path, str] = field(default_factory=dict)
+    states: dict[Path, str] = field(default_factory=dict)
     written: dict[Path, list[str]] = field(default_factory=dict)
     parsed: dict[Path, dict[object, Value]] = field(default_factory=dict)
     lines: dict[int, tuple[Value, Place]] = field(default_factory=dict)
@@ -63,16 +63,16 @@ class DataFiles:
     def _search(self, name: str) -> Path:
         if not self.bases:
             raise Unlisted(f"the file {name} is read only in a TLC model")
-        candidates = [Path(os.path.realpath(base / name)) for base in self.bases]
-        inside = [file for file in candidates if self._inside_allowed(file) is not None]
-        # Another base must not stand in for a file that TLC would have read.
-        if candidates[0] not in inside:
-            raise DataError(f"{name} is outside the project", "name its folder with --data-dir")
-        for file in inside:
-            if os.path.lexists(file):
-                return file
-            self.digests[file] = ""
-        return inside[0]
+        candidates = {base / name: Path(os.path.realpath(base / name)) for base in self.bases}
+        first = candidates[self.bases[0] / name]
+        if self._inside_allowed(first) is None:  # another base must not stand in for the file that TLC reads
+            raise DataError(f"{name} is outside the project", "name its folder with --data")
+        for path, file in candidates.items():
+            if self._inside_allowed(file) is not None:
+                self.states[path] = state_of(path)
+                if os.path.lexists(file):
+                    return file
+        return first
 
     def _inside_allowed(self, file: Path) -> Path | None:
         """The shortest path to the file from an allowed folder."""
@@ -89,9 +89,7 @@ class DataFiles:
         if not file.is_file():  # reading a pipe would never end
             raise DataError(f"{file.name} is not a regular file", "check the name")
         try:
-            content = file.read_bytes()
-            self.digests[file] = hashlib.sha256(content).hexdigest()
-            return content.decode("utf-8-sig")
+            return file.read_bytes().decode("utf-8-sig")
         except OSError as error:
             raise DataError(f"cannot read {file.name}: {error.strerror}", "check its permissions") from None
         except UnicodeDecodeError as error:

@@ -251,6 +251,28 @@ OVERRIDES: Final[dict[str, dict[str, Override]]] = {
 }
 """By module and operator.  ``docs/from-tlc.md`` describes the differences for users."""
 
+AS_DEFINED: Final = {
+    "TLC": ("TLCEval",),
+    "TLCExt": ("TLCNoOp", "TLCCache"),
+    "Bags": (
+        "EmptyBag",
+        "BagIn",
+        "CopiesIn",
+        "\\oplus",
+        "\\ominus",
+        "BagUnion",
+        "\\sqsubseteq",
+        "BagToSet",
+        "SetToBag",
+    ),
+    "FiniteSetsExt": ("kSubset",),
+    "Functions": ("AntiFunction",),
+    "SequencesExt": ("FoldLeftDomain", "FoldRightDomain", "ReplaceFirstSubSeq"),
+    "Combinatorics": ("factorial",),
+    "Graphs": ("IsStronglyConnected",),
+}
+"""TLC also implements these.  The library's definitions give the same values, so they need no row."""
+
 
 def override_of(symbol: Symbol) -> Override | None:
     """The row for a defined operator in a TLC model; None if the model uses its definition."""

@@ -15,7 +15,7 @@ from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, M
 
 _CHECKS: Final = ("invariants", "properties", "possible", "postconditions")
 _BEHAVIOURS: Final = ("specification", "init", "next")
-_LIMITS: Final = ("constraints", "action_constraints", "symmetry", "view")
+_LIMITS: Final = ("constraints", "action_constraints", "symmetry", "view", "alias")
 
 
 def apply_record(configuration: Configuration, record: ModelRecord, module: ModuleInfo) -> Configuration:

@@ -15,6 +15,7 @@ from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
+from tlaverify.language.semantics.files import project_folder
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Declared, Defined, Interpreted
@@ -100,7 +101,7 @@ def instance_of(
     instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
     deadlock = boolean(configuration.named("check_deadlock") != ("FALSE",))
     instance.run.config = {"mode": "bfs", "deadlock": deadlock, "worker": 1}
-    folders = [Path(module.path).parent, Path(place.path).parent]
+    folders = [Path(module.path).parent, Path(place.path).parent, project_folder(Path(module.path))]
     environment = {**os.environ, **configuration.environment}
     instance.run.files = DataFiles(folders, [*folders, *configuration.data_folders], environment)
     return instance

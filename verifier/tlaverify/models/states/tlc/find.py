@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
-from tlaverify.models.states.tlc.project import declared_configurations, project_folder, record_of
+from tlaverify.language.semantics.files import project_folder
+from tlaverify.models.states.tlc.project import declared_configurations, record_of
 
 if TYPE_CHECKING:
     from tlaverify.models.states.tlc.configuration import Configuration

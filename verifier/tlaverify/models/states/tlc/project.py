@@ -170,13 +170,6 @@ def is_edited_translation(module: Path) -> bool:
     return any(_absolute(module).is_relative_to(p) for s in settings_above(module) for p in s.edited)
 
 
-def project_folder(file: Path) -> Path:
-    """The nearest folder with settings or a repository; else the working directory, or the file's own."""
-    above = _absolute(file).parents
-    marked = (f for f in above if (f / "tlaverify.toml").is_file() or (f / ".git").exists())
-    return next(marked, Path.cwd() if Path.cwd() in above else above[0])
-
-
 def _constant(name: str, value: object) -> str:
     text = str(value).upper() if isinstance(value, bool) else str(value)
     return f"{name} {text}" if text.startswith("<-") else f"{name}={text}"

@@ -7,9 +7,10 @@ from dataclasses import field, replace
 from pathlib import Path
 from typing import Final
 
+from tlaverify.check.session.formulas import extend_module
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Term, builtin, is_builtin
@@ -66,28 +67,13 @@ def open_module(
     )
     if not assumed and not hints and not extends:
         return module, Additions(module.name)
-    name, taken = f"{module.name}_with", module.scope.names
+    taken = module.scope.names
     names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(assumed) + 1))
     own = tuple(unused_name(f"Hint{i}", taken) for i in range(1, len(hints) + 1))
-    lines = [f"---- MODULE {name} ----", f"EXTENDS {', '.join([module.name, *extends])}"]
-    begins: dict[int, str] = {}
     given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, assumed, strict=True)]
     # LOCAL keeps a hint from being taken for the module's type invariant, which a proof would cite by name.
     given += [("--hint", f"LOCAL {n} ==", f) for n, f in zip(own, hints, strict=True)]
-    for flag, head, formula in given:
-        if (shown := formula.encode("utf-8", "replace").decode()) != formula:
-            raise DiagnosticError([Diagnostic("usage", f"{flag} {shown}: the formula is not UTF-8 text")])
-        begins[len(lines) + 1] = f"{flag} {formula}"
-        lines += [head, *(f"  {line}" for line in formula.split("\n"))]
-    text = "\n".join([*lines, "===="])
-    wider = workspace.change(file.with_name(f"{name}.tla"), text, (file.parent, *roots))
-    if wider.program is None:
-        raise DiagnosticError([_on_command_line(d, begins) for d in wider.diagnostics[:1]])
-    found = wider.program.main
-    if [unit.span.line for unit in found.node.units] != [*begins] or found.node.span.end_line <= len(lines):
-        hint = "give each formula its own --assume, --hint or --lemma"
-        message = "a formula contains an ASSUME, a definition, or the end of a module"
-        raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
+    found = extend_module(workspace, file, roots, given, extends).main
     bodies = [found.scope.lookup(n) for n in own]
     terms = tuple(b.definition.body for b in bodies if isinstance(b, Defined))
     return found, Additions(module.name, dict.fromkeys(names, "--assume"), terms, extends)
@@ -105,16 +91,3 @@ def with_assumptions(
             formula = builtin("~", builtin("\\in", *formula.args))
         facts.append(ContextFact(module_assumption(formula, name, system.place), usable=True))
     return replace(system, assumptions=tuple(facts)), replace(additions, assumed=origins)
-
-
-def _on_command_line(diagnostic: Diagnostic, begins: Mapping[int, str]) -> Diagnostic:
-    """Rewrite a diagnostic for a formula of the command line: quote the formula, which is in no file.
-
-    begins  for each formula, the line of the generated module on which it begins.
-    """
-    line = diagnostic.annotations[0].place.line if diagnostic.annotations else 0
-    said = [formula for first, formula in begins.items() if first <= line]
-    if not said:
-        return diagnostic
-    message = diagnostic.message.replace("unexpected ====: the text before it", "it")
-    return replace(diagnostic, code="usage", message=f"{said[-1]}: {message}", annotations=())
