@@ -108,9 +108,8 @@ def main() -> int:
                 given.answers.write_text(json.dumps(known), encoding="utf-8")
         tlc, ours = Answer(*known[key]), ask_verify(*model, given.seconds)
         counts[outcome := judge(tlc, ours)] += 1
-        print(
-            f"{outcome}: {repository} {config}: TLC {tlc.verdict} {tlc.states}, ours {ours.verdict} {ours.states}"
-        )
+        verdicts = f"TLC {tlc.verdict} {tlc.states}, ours {ours.verdict} {ours.states}"
+        print(f"{outcome}: {repository} {config}: {verdicts}", flush=True)
         if tlc.verdict != ours.verdict or outcome == "DIFFERS":
             print(f"    TLC: {tlc.remark}\n    ours: {ours.remark}")
     print(", ".join(f"{count} {outcome}" for outcome, count in counts.items()))

@@ -172,3 +172,37 @@ def test_random_expressions_have_the_values_that_tlc_gave(tmp_path: Path) -> Non
     counts = Counter(outcome for outcome, _ in results)
     # Refusing everything would not do.  The three values that the evaluator cannot derive were read by hand.
     assert counts["refused"] <= 8 and counts["unfounded"] <= 3, counts
+
+
+def test_a_replacement_by_an_override_does_not_use_its_definition(folder: Folder) -> None:
+    body = """EXTENDS Integers, FiniteSets, TLC
+CONSTANT Small(_), Text(_)
+VARIABLE n
+Init == n = 1
+Next == n' = n
+Inv == Small({n}) /\\ Text(n) = "1"
+"""
+    folder.module("M", body, f"{PLAIN} CONSTANT Small <- IsFiniteSet Text <- ToString")
+    assert folder.verify("check M.tla") == 0
+    assert "TLC cannot" not in folder.output
+
+
+@pytest.mark.parametrize(("claim", "code"), [("n < 3", 0), ("n < 2", 10)])
+def test_a_lambda_may_prime_the_parameter_of_a_recursion(folder: Folder, claim: str, code: int) -> None:
+    body = f"""VARIABLE n
+Use(F(_), a) == F(a)
+RECURSIVE After(_, _)
+After(k, v) == IF k = 0 THEN Use(LAMBDA w : w', v) ELSE After(k - 1, v)
+Init == n = 0
+Next == n' \\in 0..2 /\\ After(1, n) = n + 1
+Inv == {claim}"""
+    folder.module("M", body, PLAIN)
+    assert folder.verify("check M.tla") == code
+
+
+def test_a_changed_copy_of_an_override_is_reported(folder: Folder) -> None:
+    folder.module("FiniteSetsExt", "EXTENDS Integers\nQuantify(S, P(_)) == 7")
+    claim = "Inv == Quantify({n}, LAMBDA e : TRUE) = 7"
+    folder.module("M", f"EXTENDS FiniteSetsExt\nVARIABLE n\nInit == n = 1\nNext == n' = n\n{claim}", PLAIN)
+    assert folder.verify("check M.tla") != 0
+    assert "defines Quantify differently" in folder.output

@@ -7,14 +7,15 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from tlaverify.api.configurations import configurations, named_modules
+from tlaverify.api.configurations import configurations, expand_pattern, named_modules
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.selectors import PathSelector, parse_selector
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
-from tlaverify.models.states.tlc.find import configurations_using
+from tlaverify.language.semantics.files import named_path
+from tlaverify.models.states.tlc.find import configurations_in, configurations_using, linked_folders
 from tlaverify.models.states.tlc.project import settings_above
 
 _MAX_NAMED: Final = 8
@@ -30,13 +31,16 @@ def unchecked_arguments(
     proofs = (file for m in project.modules if m.theorems or not m.readable for file in m.files)
     reached = {Path(os.path.realpath(file)) for file in (*used, *proofs)}
     for text in texts if reached else ():  # otherwise the command fails, because it has selected nothing
-        path = Path(os.path.realpath(text))
-        is_path = path.exists() and isinstance(parse_selector(text), PathSelector)
-        if is_path and text not in project.unmatched and not any(f.is_relative_to(path) for f in reached):
-            config = next((t for t in texts if t.endswith(".cfg")), "FILE.cfg")
-            hints = () if path.is_dir() else (f"to give it a model: verify check {text} --config {config}",)
-            message = f"{text} was not checked: no selected proof or model uses it"
-            yield text, Diagnostic("nothing-selected", message, hints=hints)
+        if text in project.unmatched or not isinstance(parse_selector(text), PathSelector):
+            continue
+        for name in expand_pattern(text):
+            path = Path(os.path.realpath(name))
+            is_meant = name == text or path.suffix == ".tla"
+            if is_meant and not any(file.is_relative_to(path) for file in reached):
+                config = next((t for t in texts if t.endswith(".cfg")), "FILE.cfg")
+                hint = f"to give it a model: verify check {name} --config {config}"
+                message = f"{name} was not checked: no selected proof or model uses it"
+                yield text, Diagnostic("nothing-selected", message, hints=() if path.is_dir() else (hint,))
 
 
 def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[Path]) -> list[Path]:
@@ -45,8 +49,10 @@ def left_out_models(texts: Sequence[str], folders: Folders, selected: Iterable[P
     found = list(configurations(paths, folders, ()).values()) if paths or not texts else []
     if not texts:  # the settings may describe a model outside their paths
         found += (config for settings in settings_above(Path("tlaverify.toml")) for config in settings.models)
+    for top in map(Path, paths) if texts else folders.paths or (Path(),):
+        found += (config for link in linked_folders(top) for config in configurations_in(link))
     found += configurations_using([Path(path) for path in paths if Path(path).is_file()])
-    return sorted({file.resolve() for file in found} - {file.resolve() for file in selected})
+    return sorted({*map(named_path, found)} - {*map(named_path, selected)})
 
 
 def selection_notes(left_out: Collection[Path], guessed: Collection[tuple[Path, Path]]) -> list[Diagnostic]:

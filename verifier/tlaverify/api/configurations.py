@@ -11,6 +11,7 @@ from tlaverify.check.session.find_modules import find_modules
 from tlaverify.check.session.folders import Folders, is_inside
 from tlaverify.check.session.selectors import IdSelector, PathSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import (
     configurations_in,
     configurations_of,
@@ -22,7 +23,7 @@ from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 
 def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Path]) -> dict[Path, Path]:
-    """The TLC configurations in the paths, or else in the configured ones, by real path.
+    """The TLC configurations in the paths, or else in the configured ones, by ``named_path``.
 
     skipped  the configurations, or folders with them, to leave out.
     """
@@ -33,7 +34,7 @@ def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Pat
             own = configurations_in(path)
         else:
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
-        found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, skipped))
+        found.update((named_path(c), c) for c in own if is_model(c) and not is_inside(c, skipped))
     return found
 
 
@@ -48,7 +49,7 @@ def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Pa
     has_ids = any(isinstance(parse_selector(t), IdSelector) and not is_configuration(t) for t in texts)
     found: dict[str, list[Path]] = {}
     for text in texts:
-        paths = _expand(text)
+        paths = expand_pattern(text)
         if is_configuration(text):
             found[text] = [Path(path) for path in paths or [text]]
         elif isinstance(parse_selector(text), PathSelector) and not (has_ids and Path(text).is_file()):
@@ -66,14 +67,14 @@ def named_modules(texts: Sequence[str], folders: Folders) -> list[str]:
     for text in texts:
         if not is_configuration(text):
             is_path = isinstance(parse_selector(text), PathSelector)
-            found += _expand(text) if is_path else _modules_named(text, texts, folders)
+            found += expand_pattern(text) if is_path else _modules_named(text, texts, folders)
     return found
 
 
 def pair_module(config: Path, texts: Sequence[str]) -> Path | None:
     """The module of ``Spec.tla Other.cfg`` on a command line, unless that configuration has its own."""
     modules = [Path(text) for text in texts if text.endswith(".tla")]
-    is_named = any(Path(path) == config for text in texts for path in _expand(text))
+    is_named = any(Path(path) == config for text in texts for path in expand_pattern(text))
     if len(modules) == 1 and is_named and is_guessed(config) and module_of(config, modules[0]) == modules[0]:
         return modules[0]
     return None
@@ -92,7 +93,7 @@ def selected_records(
         return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
     found = selected_models(texts, folders, skipped)
     if flags != NO_OVERRIDES and len(texts) == 1 and texts[0].endswith(".tla") and not found[texts[0]]:
-        modules = _expand(texts[0])
+        modules = expand_pattern(texts[0])
         if not configurations(modules, folders, ()):  # the flags alone describe the model
             found[texts[0]] = [*map(Path, modules)]
     return {
@@ -114,6 +115,6 @@ def _modules_named(text: str, texts: Sequence[str], folders: Folders) -> list[st
     return [str(file.path) for file in files if selector.names_module(file.path.stem)]
 
 
-def _expand(text: str) -> list[str]:
+def expand_pattern(text: str) -> list[str]:
     """The path itself if it exists, or else the paths that match it as a pattern."""
     return [text] if Path(text).exists() else sorted(glob(text, recursive=True))  # noqa: PTH207 -- may be absolute

@@ -21,6 +21,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.files import named_path
 from tlaverify.models.modelcheck.decision import contradiction
 
 
@@ -125,7 +126,7 @@ def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagno
     shown: list[Diagnostic] = []
     files: set[str] = set()
     for now, outcomes in work.models.with_verdict("violated"):
-        old = work.models.listed.get(now.model.file.resolve())
+        old = work.models.listed.get(named_path(now.model.file))
         changed = [] if old is None else changed_definitions(old[1], now.ledger)
         places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}

@@ -27,6 +27,7 @@ from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.find import module_for
 
 SKIP: Final = "if this model is not meant to be checked, add it to the skip_models setting"
@@ -34,7 +35,7 @@ SKIP: Final = "if this model is not meant to be checked, add it to the skip_mode
 
 @dataclass
 class ModelSelection:
-    """The selected TLC configurations with their ledgers, by real path, and later their results.
+    """The selected TLC configurations with their ledgers, by ``named_path``, and later their results.
 
     damaged     the changes for ledgers that cannot be read.
     unreadable  the errors of the configurations that cannot be read.
@@ -130,7 +131,7 @@ def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
             message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
             selection.damaged.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
             continue
-        real = (folder / ledger.path).resolve()
+        real = named_path(folder / ledger.path)
         paths = [*map(Path, texts)]
         if (
             not texts

@@ -24,6 +24,7 @@ from tlaverify.check.session.transcribe import checked, provenance
 from tlaverify.kernel.sequent import Definition, Obligation, Place
 from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word
+from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.meaning import (
     definition_digest,
     obligation_digest,
@@ -114,7 +115,7 @@ def _roles(info: ModuleInfo) -> dict[str, str]:
 
 def relative_path(file: Path, folder: Path) -> str:
     """The path of ``file`` relative to ``folder``, with forward slashes.  Raises ValueError if impossible."""
-    return Path(os.path.relpath(file.resolve(), folder.resolve())).as_posix()
+    return Path(os.path.relpath(named_path(file), folder.resolve())).as_posix()
 
 
 def natural(text: str) -> tuple[tuple[int, int | str], ...]:

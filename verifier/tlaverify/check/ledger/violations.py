@@ -20,6 +20,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo, Program, TheoremUnit
@@ -97,7 +98,7 @@ def models_of(
     files = (*(Path(m.path) for m in modules if m is not None and not m.library), *dependents)
     roots = (*roots, Path(program.main.path).parent)
     models, errors = {}, {}
-    for file in {c.resolve(): c for module in files for c in configurations_of(module)}.values():
+    for file in {named_path(c): c for module in files for c in configurations_of(module)}.values():
         if is_inside(file, skipped):
             continue
         try:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
+from tlaverify.language.semantics.files import named_path
+
 
 def write_atomically(file: Path, data: bytes) -> None:
     """Write ``file`` atomically, and create its folder if necessary.  Raises OSError."""
@@ -36,6 +38,6 @@ def write_new(file: Path, text: str) -> bool:
 def shown_path(path: str) -> str:
     """``path`` relative to the working directory, if it is inside."""
     try:
-        return Path(path).resolve().relative_to(Path.cwd().resolve()).as_posix()
+        return named_path(Path(path)).relative_to(Path.cwd().resolve()).as_posix()
     except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
         return path

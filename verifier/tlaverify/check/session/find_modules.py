@@ -14,8 +14,9 @@ from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.selectors import IdSelector, LineSelector, PathSelector, Selector
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import stays_inside
+from tlaverify.language.semantics.files import named_path, state_of, stays_inside
 from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.models.states.tlc.find import linked_folders, used_modules
 from tlaverify.models.states.tlc.project import include_folders
 
 
@@ -83,6 +84,8 @@ class _Finder:
         if file is None:
             file = self._by_path[key] = ModuleFile(path, roots=[*self._folders.roots, *include_folders(path)])
             self.found.files.append(file)
+        elif named_path(path) != named_path(file.path) and _neighbours(path) != _neighbours(file.path):
+            self.found.diagnostics.append(_two_readings(path, file.path))
         if root not in file.roots:
             file.roots.append(root)
         return file
@@ -92,6 +95,7 @@ class _Finder:
         if path.is_dir():
             for file in self.below(path):
                 self.add(file, path).whole = True
+            self.found.diagnostics += map(_not_followed, linked_folders(path))
         elif not path.exists() and any(c in text for c in "*?["):
             hits = sorted(h for h in glob(text, recursive=True) if h.endswith(".tla"))  # noqa: PTH207 -- text may be absolute
             if not hits:
@@ -158,6 +162,22 @@ def _declares(file: Path, name: str) -> bool:
     except OSError:
         return False
     return re.search(rf"\bMODULE\s+{re.escape(name)}\b", text) is not None
+
+
+def _neighbours(module: Path) -> list[str]:
+    """The digests of the files beside the module that it uses."""
+    return [state_of(file).partition(" ")[0] for file in used_modules(module)]
+
+
+def _two_readings(path: Path, other: Path) -> Diagnostic:
+    message = f"{path} was not checked: it is the same file as {other}, but uses other modules"
+    place = Annotation(Place(str(path), 1, 1, 1, 1))
+    return Diagnostic("module-name", message, (place,), hints=("check each folder with its own command",))
+
+
+def _not_followed(link: Path) -> Diagnostic:
+    message = f"{link} was not searched, because it is a link to another folder"
+    return Diagnostic("unread-module", message, severity="warning", hints=("name it on the command line",))
 
 
 def _outside(file: Path) -> Diagnostic:

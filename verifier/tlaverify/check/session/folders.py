@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.language.semantics.files import named_path
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,4 +23,4 @@ class Folders:
 
 def is_inside(file: Path, paths: Sequence[Path]) -> bool:
     """Whether the file is one of the paths, or lies below one."""
-    return any(file.resolve().is_relative_to(path.resolve()) for path in paths)
+    return any(named_path(file).is_relative_to(named_path(path)) for path in paths)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import time
 from collections.abc import Iterable, Sequence
 from dataclasses import fields, replace
@@ -34,6 +33,7 @@ from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.language.semantics.files import named_path
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
@@ -149,7 +149,7 @@ def _select(
     found = {}
     if only != "proofs" and (asked or given.config or flags.keywords is None):
         found = selected_records(asked, settings.folders, settings.skip_models, given)
-    files = {os.path.realpath(str(record.config)): record for own in found.values() for record in own}
+    files = {named_path(Path(str(record.config))): record for own in found.values() for record in own}
     if given != NO_OVERRIDES and not files:
         raise UsageProblem("the flags are about a TLC model, but none is selected")
     if isinstance(flags, RunFlags) and (flags.itf or flags.graph) and len(files) != 1:

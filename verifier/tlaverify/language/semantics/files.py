@@ -21,6 +21,16 @@ def state_of(path: Path) -> str:
     return DISK.state(path)
 
 
+def named_path(path: Path) -> Path:
+    """An absolute path that identifies a model's file.  Only links to folders are resolved.
+
+    A link to a file keeps its name and folder, because they decide which modules it is about.
+    """
+    if path.is_dir():
+        return Path(os.path.realpath(path))
+    return Path(os.path.normpath(Path(os.path.realpath(path.parent), path.name)))
+
+
 def project_folder(file: Path) -> Path:
     """The nearest folder with settings or a repository; else the working directory, or the file's own."""
     above = (file.parent.resolve() / file.name).parents

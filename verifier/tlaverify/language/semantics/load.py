@@ -26,7 +26,7 @@ from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.pluscal import with_translation
 from tlaverify.language.semantics.problems import did_you_mean, refuse
 from tlaverify.language.semantics.program import InstanceUnit, ModuleInfo, Program
-from tlaverify.language.semantics.scope import Scope, place_of
+from tlaverify.language.semantics.scope import Defined, Scope, place_of
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import appended_modules, blank
 from tlaverify.language.syntax.parse import parse_module
@@ -242,7 +242,8 @@ class _Loader:
         That is how its theorems are checked, so they would be cited with another meaning.
         """
         for module in self._loaded.values():
-            if module.path == main.path or not any(m.theorems for m in module.with_nested):
+            has_proofs = any(theorem.node.proof for m in module.with_nested for theorem in m.theorems)
+            if module.path == main.path or not has_proofs:
                 continue
             if Path(module.path).parent == Path(main.path).parent and not self._appended_names:
                 continue
@@ -256,7 +257,7 @@ class _Loader:
             here = self.by_name()
             for name, other in alone.by_name().items():
                 used = here.get(name, other)
-                if used.source.text != other.source.text:
+                if used.source.text != other.source.text and not _stands_for(used, other, module):
                     note = f"the theorems of {module.name} are checked with the second one"
                     raise _two_modules(name, used.place, other.place, note)
 
@@ -402,6 +403,15 @@ class _Loader:
             if name not in found:
                 found |= self._dependencies(self._known.library[name])
         return found | {info.name: info}
+
+
+def _stands_for(copy: ModuleInfo, original: ModuleInfo, user: ModuleInfo) -> bool:
+    """Whether what ``user`` proves with a library module is also true with the project's copy of it."""
+    if not original.library or any(differences([(original, copy)])):
+        return False
+    # ``differences`` compares only definitions, but a theorem's name can be a formula, too.
+    facts = {name for name, entry in original.exports.items() if not isinstance(entry, Defined)}
+    return facts.isdisjoint(re.findall(r"\w+", user.source.text))
 
 
 def _two_modules(name: str, first: Place | None, second: Place | None, note: str) -> DiagnosticError:

@@ -18,6 +18,9 @@ _HEAD: Final = re.compile(
 """What follows the word in an algorithm, but hardly in a sentence about one."""
 _BEGIN: Final = re.compile(r"^(?:[^\w\n]*|.*\*\)[ \t]*\\\*+ *)BEGIN +TRANSLATION", re.MULTILINE)
 _END: Final = re.compile(r"^[^\w\n]*END +TRANSLATION", re.MULTILINE)
+_LOOSE_BEGIN: Final = re.compile(r"BEGIN +TRANSLATION(?=.*END +TRANSLATION)", re.DOTALL)
+_LOOSE_END: Final = re.compile(r"END +TRANSLATION")
+"""The official translator accepts the markers anywhere in a line."""
 _OPTIONS: Final = re.compile(r"\bPlusCal\s+options\s*\(([^)]*)\)")
 _OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
@@ -61,16 +64,26 @@ class Located:
     comment_end: tuple[int, int]
 
 
-def locate(text: str) -> Located | None:
-    """The first algorithm of the file; None if there is none."""
-    mentions = [m for m in _ALGORITHM.finditer(text) if not _in_line_comment(text, m.start())]
-    if not mentions:
+def locate(text: str, lines: Span | None = None) -> Located | None:
+    """The first algorithm of the file, or of these lines; None if there is none."""
+    if "algorithm" not in text:
         return None
-    begin = _BEGIN.search(text)
-    likely = [m for m in mentions if _HEAD.match(text, m.end()) and _comment_end(text, m.start())]
-    if not likely and not begin:
+    whole = text
+    if lines is not None:
+        text = "\n" * (lines.line - 1) + "\n".join(text.split("\n")[lines.line - 1 : lines.end_line])
+    everywhere = list(_ALGORITHM.finditer(text))
+    mentions = [m for m in everywhere if not _in_line_comment(text, m.start())]
+    likely = [m for m in everywhere if _HEAD.match(text, m.end()) and _comment_end(text, m.start())]
+    certain = [m for m in likely if m in mentions]
+    word = next(iter(certain or likely or mentions), None)
+    if word is None:
         return None
-    word, end = (likely or mentions)[0], begin and _END.search(text, begin.end())
+    begin = _BEGIN.search(text, word.end()) or _BEGIN.search(text)
+    if likely and not begin:
+        begin = _LOOSE_BEGIN.search(text, _comment_end(text, word.start()))
+    if not certain and not begin:
+        return None
+    end = begin and (_END.search(text, begin.end()) or _LOOSE_END.search(text, begin.end()))
 
     def position(offset: int) -> tuple[int, int]:
         return text.count("\n", 0, offset) + 1, offset - text.rfind("\n", 0, offset) - 1
@@ -79,7 +92,7 @@ def locate(text: str) -> Located | None:
     return Located(
         re.sub(r"\S", " ", text[: word.end()]) + text[word.end() :],
         Span(line, column + 1, end_line, end_column + 1),
-        _read_options(text, fair=bool(word[1])),
+        _read_options(whole, fair=bool(word[1])),
         begin=position(begin.end())[0] if begin else 0,
         end=position(end.end())[0] if end else 0,
         comment_end=position(_comment_end(text, word.start())),
@@ -121,10 +134,11 @@ def _read_options(text: str, fair: bool) -> PlusCalOptions:
 
 
 def algorithm_of(node: ast.Module, source: Source) -> Located | None:
-    """The algorithm of the file, if its translation belongs in this module."""
+    """The algorithm whose translation belongs in this module.  It may stand outside the module."""
     located = locate(source.text)
-    is_inside = located and node.span.line <= (located.begin or located.span.line) <= node.span.end_line
-    return located if is_inside else None
+    if located is None or node.span.line <= (located.begin or located.span.line) <= node.span.end_line:
+        return located
+    return locate(source.text, node.span)
 
 
 def only_quotes(node: ast.Module) -> bool:

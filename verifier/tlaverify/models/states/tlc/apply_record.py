@@ -7,9 +7,10 @@ from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level
+from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.language.semantics.scope import Defined
+from tlaverify.language.semantics.scope import Ambiguous, Defined
 from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
 from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
 
@@ -27,6 +28,9 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
     if record.selected:
         sections |= _select_checks(configuration, record.selected, module)
+    for name in (*(n for names in sections.values() for n in names), *configuration.replaced.values()):
+        if isinstance(meaning := module.scope.lookup(name), Ambiguous):
+            raise ambiguous_name(meaning, configuration.places.get(name, module.place))
     for name in (n for section in (*_BEHAVIOURS, *_CHECKS, *_LIMITS) for n in sections.get(section, ())):
         if module.scope.lookup(name) is None:
             hints = did_you_mean(name, [*module.exports, *KEYWORDS]) or (

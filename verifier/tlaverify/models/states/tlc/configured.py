@@ -26,6 +26,7 @@ from tlaverify.models.states.constants.assumed import AssumedConstraints
 from tlaverify.models.states.constants.modelled import SystemWithExamples, operator_by_cases, with_examples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.files import DataFiles
+from tlaverify.models.states.overrides.table import override_of
 from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.systems.read import read_system, system_of
 from tlaverify.models.systems.system import TransitionSystem
@@ -215,7 +216,7 @@ class _Names:
         """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
         new = self.definition(other, symbol.name)
         self._require_no_substitution(symbol, new)
-        if other in self._lines and new.symbol != symbol:
+        if (other in self._lines or override_of(new.symbol)) and new.symbol != symbol:  # not its own body
             new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
         elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._lines):
             raise self.refuse(f"{other} replaces {symbol.name}, and is replaced itself", symbol.name)

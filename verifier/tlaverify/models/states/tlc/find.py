@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
-from tlaverify.language.semantics.files import project_folder
+from tlaverify.language.semantics.files import named_path, project_folder
 from tlaverify.models.states.tlc.project import declared_configurations, record_of
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ def configurations_of(file: Path) -> Iterator[Path]:
     the module of a configuration, they decide.
     """
     declared = declared_configurations(file, "module")
-    for config in {c.resolve(): c for c in (*_configurations_near(file), *declared)}.values():
+    for config in {named_path(c): c for c in (*_configurations_near(file), *declared)}.values():
         module = record_of(config).module
         if module is None or module.resolve() == file.resolve() or _extends_file(module, file):
             yield config
@@ -84,7 +84,7 @@ def configurations_using(files: Sequence[Path]) -> Iterator[Path]:
     def may_depend(config: Path) -> bool:
         if not (module := module_for(config)).is_file():
             return any(file.parent in config.parents or config.stem.startswith(file.stem) for file in wanted)
-        used = _used_modules(module) if mentions_one(module.parent) else ()
+        used = used_modules(module) if mentions_one(module.parent) else ()
         return any(_may_be(one, file) for one in used for file in wanted)
 
     for top in dict.fromkeys(map(project_folder, files)):
@@ -104,13 +104,23 @@ def files_below(top: Path, endings: tuple[str, ...]) -> Iterator[Path]:
             folders += (str(path) for path in shown if not path.is_symlink())
 
 
+def linked_folders(top: Path) -> Iterator[Path]:
+    """The links below ``top`` to other folders with modules or configurations.  No search follows them."""
+    for place, folders, _ in os.walk(top):
+        folders[:] = sorted(name for name in folders if not name.startswith("."))
+        for link in (Path(place, name) for name in folders):
+            leaves = link.is_symlink() and not link.resolve().is_relative_to(top.resolve())
+            if leaves and any(files_below(link, (".tla", ".cfg"))):
+                yield link
+
+
 def imported_names(module: Path) -> list[str]:
     """The modules that the file EXTENDS or INSTANCEs, as far as that shows without a parser."""
     text = _code(module)
     return [*re.findall(r"\w+", " ".join(_EXTENDS.findall(text))), *_INSTANCE.findall(text)]
 
 
-def _used_modules(module: Path) -> list[Path]:
+def used_modules(module: Path) -> list[Path]:
     """The module and all that it uses, as files in its folder.  Those from elsewhere do not exist."""
     names = [module.stem]
     for name in names:  # grows during the iteration
@@ -202,7 +212,7 @@ def fitting_modules(configuration: Path, modules: Sequence[Path]) -> list[Path]:
     except DiagnosticError:
         return []
     names = {*read.places, *read.replaced.values()} - {"TRUE", "FALSE"}
-    used = {module: _used_modules(module) for module in modules}
+    used = {module: used_modules(module) for module in modules}
     defined = {file: _DEFINED.findall(_code(file)) for file in {f for own in used.values() for f in own}}
     fitting = [m for m in modules if names and names <= {name for file in used[m] for name in defined[file]}]
     stems = {module.stem for module in fitting}

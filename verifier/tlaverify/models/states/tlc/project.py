@@ -16,6 +16,7 @@ from typing import Any, Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.models.states.tlc.record import ModelRecord
 
@@ -106,7 +107,7 @@ class ProjectSettings:
         path = self.file.parent / text
         if "\0" in text or not Path(os.path.realpath(path)).is_relative_to(self.file.parent):
             raise self._refuse(f"{text} leaves the project", text, "name it on the command line")
-        return _absolute(path)
+        return named_path(path)
 
     def _refuse(self, message: str, word: str, *hints: str) -> DiagnosticError:
         """An error at the first occurrence of the word, because tomllib keeps no positions."""
@@ -118,7 +119,7 @@ class ProjectSettings:
 
 def settings_above(file: Path) -> Iterator[ProjectSettings]:
     """The settings in the file's folder and above it, up to the root of its repository; the nearest first."""
-    for folder in _absolute(file).parents:
+    for folder in named_path(file).parents:
         own = next((f for n in ("tlaverify.toml", "pyproject.toml") if (f := folder / n).is_file()), None)
         try:
             text = own.read_text(encoding="utf-8", errors="replace") if own else ""
@@ -136,7 +137,7 @@ def record_of(config: Path) -> ModelRecord:
     """What the settings say about the model of a configuration."""
     record = ModelRecord(config)
     for settings in reversed([*settings_above(config)]):
-        for table in settings.records(_absolute(config)):
+        for table in settings.records(named_path(config)):
             record = record.overridden_by(table)
     module = record.module and _shorten(record.module)
     return replace(record, module=module, include=tuple(map(_shorten, record.include)))
@@ -160,24 +161,19 @@ def include_folders(module: Path) -> tuple[Path, ...]:
     found: list[Path] = []
     for config in declared_configurations(module, "include"):
         record = record_of(config)
-        if _absolute(record.module or config).parent == _absolute(module).parent:
+        if named_path(record.module or config).parent == named_path(module).parent:
             found += record.include
     return tuple(dict.fromkeys(found))
 
 
 def is_edited_translation(module: Path) -> bool:
     """Whether the settings allow the module's translation to differ from its algorithm."""
-    return any(_absolute(module).is_relative_to(p) for s in settings_above(module) for p in s.edited)
+    return any(named_path(module).is_relative_to(p) for s in settings_above(module) for p in s.edited)
 
 
 def _constant(name: str, value: object) -> str:
     text = str(value).upper() if isinstance(value, bool) else str(value)
     return f"{name} {text}" if text.startswith("<-") else f"{name}={text}"
-
-
-def _absolute(path: Path) -> Path:
-    """Links to folders are resolved.  A link to a file keeps its name, which tells its module."""
-    return Path(os.path.normpath(Path(os.path.realpath(path.parent), path.name)))
 
 
 def _shorten(path: Path) -> Path:

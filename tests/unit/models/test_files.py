@@ -1,0 +1,100 @@
+"""Links, patterns and unusual markers do not hide a file or a stale translation."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+Folder = Any
+PLAIN = "INIT Init NEXT Next INVARIANT Inv"
+STILL = "VARIABLE x\nInit == x = 0\nNext == x' = x\nInv == x = {}"
+ALGORITHM = "(* --algorithm A { variable x = 0; { a: x := 1; } } *)"
+
+
+def test_a_linked_configuration_is_a_model_of_its_own(folder: Folder) -> None:
+    folder.module("a/M", STILL.format(0), PLAIN)
+    for name, value in (("b", 1), ("c", 0)):
+        folder.module(f"{name}/M", STILL.format(value))
+        Path(name, "M.cfg").symlink_to("../a/M.cfg")
+    assert folder.verify("check .") == 10
+    assert "3 models" in folder.output
+    assert folder.gate() == 10
+    folder.edit("b/M.tla", "x = 1", "x = 0")
+    assert folder.gate() == 0
+    assert "3 models" in folder.output
+
+
+@pytest.mark.parametrize(("value", "code"), [(1, 0), (2, 4)])
+def test_a_linked_module_may_have_other_neighbours(folder: Folder, value: int, code: int) -> None:
+    folder.module("a/Lem", "EXTENDS Defs\nTHEOREM L == K = 1 BY DEF K")
+    folder.module("a/Defs", "K == 1")
+    folder.module("b/Defs", f"K == {value}")
+    Path("b/Lem.tla").symlink_to("../a/Lem.tla")
+    assert folder.verify("check .") == code
+
+
+def test_a_linked_module_has_a_ledger(folder: Folder) -> None:
+    folder.module("b/Lem", "THEOREM L == 1 + 1 = 2 OBVIOUS")
+    Path("Lem.tla").symlink_to("b/Lem.tla")
+    assert folder.gate() == 0
+    assert folder.verify("ledger check b") == 0
+
+
+def test_a_linked_folder_is_named(folder: Folder) -> None:
+    folder.module("p/M", STILL.format(0), PLAIN)
+    folder.module("q/M", STILL.format(1), PLAIN)
+    Path("p/link").symlink_to("../q")
+    assert folder.verify("check p") == 0
+    assert "1 model left out: q/M.cfg" in folder.output
+
+
+def test_each_match_of_a_pattern_is_checked(folder: Folder) -> None:
+    folder.module("M", STILL.format(0), PLAIN)
+    folder.module("N", STILL.format(1))
+    assert folder.verify("check *.tla") == 12
+    assert "N.tla was not checked" in folder.output
+
+
+def test_a_model_may_replace_a_module_of_an_include_folder(folder: Folder) -> None:
+    folder.module("lib/Params", "K == 1")
+    folder.module("lib/Spec", f"EXTENDS Params\n{STILL.format('K')}\nTHEOREM Init => Inv")
+    folder.module("app/Params", "K == 0")
+    folder.module("app/MC", "EXTENDS Spec", PLAIN)
+    assert folder.verify("check app/MC.cfg -I lib") == 0
+
+
+@pytest.mark.parametrize(("meaning", "code"), [("TRUE", 0), ("FALSE", 4)])
+def test_a_copy_of_the_library_beside_an_include_folder(folder: Folder, meaning: str, code: int) -> None:
+    folder.module("lib/Lem", "EXTENDS TLAPS\nTHEOREM L == SMT BY DEF SMT")
+    folder.module("app/TLAPS", f"\\* EXTENDS nothing\nSMT == {meaning}")
+    folder.module("app/MC", f"EXTENDS Lem\n{STILL.format(0)}", PLAIN)
+    assert folder.verify("check app/MC.cfg -I lib") == code
+
+
+def test_a_configuration_cannot_use_an_ambiguous_name(folder: Folder) -> None:
+    folder.module("A", "Bound == TRUE")
+    folder.module("B", "Bound == FALSE")
+    folder.module("M", f"EXTENDS A, B\n{STILL.format(0)}", f"{PLAIN} CONSTRAINT Bound")
+    assert folder.verify("check M.cfg") == 4
+    assert "`Bound` has two different meanings --> M.cfg" in folder.output
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("BEGIN TRANS", "generated: BEGIN TRANS"),
+        ("---- MODULE", "BEGIN TRANSLATION marks generated code\n---- MODULE"),
+        (ALGORITHM, f"(*\n\\* {ALGORITHM[3:-3]}\n*)"),
+        ("MODULE M ----", "MODULE M ----\nEXTENDS Other\n====\n---- MODULE Other ----"),
+    ],
+)
+def test_unusual_markers(folder: Folder, old: str, new: str) -> None:
+    folder.module("M", f"{ALGORITHM}\nInv == x < 2", PLAIN)
+    assert folder.verify("translate M.tla") == 0
+    folder.edit("M.tla", old, new)
+    assert folder.verify("check M.tla") == 0
+    folder.edit("M.tla", "x := 1", "x := 2")
+    assert folder.verify("check M.tla") == 4
+    assert "stale" in folder.output
