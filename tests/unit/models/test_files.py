@@ -98,3 +98,11 @@ def test_unusual_markers(folder: Folder, old: str, new: str) -> None:
     folder.edit("M.tla", "x := 1", "x := 2")
     assert folder.verify("check M.tla") == 4
     assert "stale" in folder.output
+
+
+@pytest.mark.parametrize(("model", "code"), [("Model_1", 0), ("Model_1_SnapShot_1573827165045", 10)])
+def test_only_a_snapshot_of_the_toolbox_keeps_its_copies(folder: Folder, model: str, code: int) -> None:
+    folder.module("M", STILL.format(0))
+    folder.module(f"M.toolbox/{model}/M", STILL.format(1))
+    folder.module(f"M.toolbox/{model}/MC", "EXTENDS M", PLAIN)
+    assert folder.verify(f"check M.toolbox/{model}/MC.cfg") == code

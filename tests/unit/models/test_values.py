@@ -187,17 +187,17 @@ Inv == Small({n}) /\\ Text(n) = "1"
     assert "TLC cannot" not in folder.output
 
 
-@pytest.mark.parametrize(("claim", "code"), [("n < 3", 0), ("n < 2", 10)])
-def test_a_lambda_may_prime_the_parameter_of_a_recursion(folder: Folder, claim: str, code: int) -> None:
-    body = f"""VARIABLE n
+def test_a_lambda_that_primes_the_parameter_of_a_recursion_is_refused(folder: Folder) -> None:
+    body = """VARIABLE n
 Use(F(_), a) == F(a)
 RECURSIVE After(_, _)
 After(k, v) == IF k = 0 THEN Use(LAMBDA w : w', v) ELSE After(k - 1, v)
 Init == n = 0
 Next == n' \\in 0..2 /\\ After(1, n) = n + 1
-Inv == {claim}"""
+Inv == n < 2"""
     folder.module("M", body, PLAIN)
-    assert folder.verify("check M.tla") == code
+    assert folder.verify("check M.tla") == 11
+    assert "may prime its parameter" in folder.output
 
 
 def test_a_changed_copy_of_an_override_is_reported(folder: Folder) -> None:

@@ -128,10 +128,10 @@ def own_folders(file: Path) -> tuple[Path, ...]:
     """The folders that are searched first for modules if the file holds the main module.
 
     The Toolbox copies a specification into ``Spec.toolbox/Model`` before each run.  These copies may be out
-    of date, so the folder of the originals comes first.
+    of date, so the folder of the originals comes first.  A snapshot records a past run, and keeps its copies.
     """
-    above = Path(os.path.abspath(file)).parent.parent  # noqa: PTH100 -- links are not followed
-    if above.suffix != ".toolbox":
+    folder = Path(os.path.abspath(file)).parent  # noqa: PTH100 -- links are not followed
+    if folder.parent.suffix != ".toolbox" or re.search(r"_SnapShot_\d+$", folder.name):
         return (file.parent,)
     return Path(os.path.normpath(file.parent / ".." / "..")), file.parent
 
