@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from hashlib import sha256
 from pathlib import Path
 
 from tlaverify.api.model_task import ModelTask, roots_beside
@@ -22,11 +23,15 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.language.semantics.files import state_of
+from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.solvers.schedule.identity import program_identity
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,14 +92,35 @@ def read_model(file: Path, project: Project, roots: Sequence[Path], resources: R
 
 
 class ModelExplorer:
-    """Explores models one after the other.  The proved theorems of the run may cover their checks."""
+    """Explores models one after the other.  The proved theorems of the run may cover their checks.
 
-    def __init__(self, project: Project, run: Run, task: ModelTask, resources: Resources) -> None:
+    checkpoints  the folder for them, or None.  ``tell`` gets the remarks about them.
+    """
+
+    def __init__(
+        self,
+        project: Project,
+        run: Run,
+        task: ModelTask,
+        resources: Resources,
+        *,
+        checkpoints: Path | None,
+        tell: Callable[[Sequence[Diagnostic]], None],
+    ) -> None:
+        self._checkpoints, self._tell = checkpoints, tell
         self._project, self._run, self._task, self._resources = project, run, task, resources
 
     @cached_property
     def _theorems(self) -> list[SpecTheorem]:
         return theorems_of(self._project, self._run)
+
+    def _checkpoint_file(self, model: TlcModel, config_state: str) -> CheckpointFile | None:
+        """Each record and task has its own file, so that a quick look does not end a long run."""
+        if self._checkpoints is None or not (program := program_identity()):
+            return None
+        name = _digest(Path.cwd(), model.record, self._task)
+        texts = sorted(model.program.states.items())
+        return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
 
     def explore(
         self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
@@ -109,6 +135,7 @@ class ModelExplorer:
 
         try:
             listener.status(f"reading {shown_path(str(file))}")
+            config_state = state_of(file)
             model = ConfiguredModel(
                 self._project.workspace(),
                 file,
@@ -118,6 +145,8 @@ class ModelExplorer:
                 simulation=task.simulation,
                 reach=task.reach,
             )
+            if checkpoint := self._checkpoint_file(model.model, config_state):
+                self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))
             outcomes = model.outcomes(
                 self._theorems, task.max_states, listener.status, fail_fast=task.fail_fast, violated=violated
             )
@@ -127,4 +156,10 @@ class ModelExplorer:
             if model is None or not model.is_opened:
                 return ExploredModel(file, interrupted=True)
             return ExploredModel(file, model, tuple(model.outcomes_so_far()), interrupted=True)
+        if checkpoint and not model.exploration.coverage.out_of_memory:
+            checkpoint.remove()
         return ExploredModel(file, model, tuple(outcomes))
+
+
+def _digest(*parts: object) -> str:
+    return sha256(ascii(parts).encode()).hexdigest()

@@ -13,14 +13,15 @@ from tlaverify.models.modelcheck.resources import Simulation
 
 @dataclass(frozen=True, slots=True)
 class ModelTask:
-    """By default, explore until every check is settled or ``max_states`` states are known.
+    """By default, explore until every check is settled.
 
+    max_states  as in ``Exploration.finish``.
     fail_fast   whether to stop soon after the first violation.
     simulation  random behaviours to check instead of all states.
     reach       predicates, as text, that replace the model's checks.  Each needs a behaviour that reaches it.
     """
 
-    max_states: int
+    max_states: int | None
     fail_fast: bool = False
     simulation: Simulation | None = None
     reach: tuple[str, ...] = ()

@@ -41,6 +41,7 @@ CODES: dict[str, str] = {
     "usage": "an invalid command, flag or value",
     "configuration": "an invalid configuration file",
     "nothing-selected": "a selector matches nothing",
+    "checkpoint": "an exploration was resumed, or its checkpoint was refused",
     "outside-roots": "a link points outside the project",
     "interrupted": "Ctrl-C before there was a result",
     "internal": "a bug in this program",

@@ -23,6 +23,7 @@ from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
@@ -175,6 +176,21 @@ class ConfiguredModel:
             self.model, self.system, self.checks, resources=self._resources, simulation=self._simulation
         )
 
+    def resume(self, file: CheckpointFile, listener: ExplorationListener) -> tuple[Diagnostic, ...]:
+        """Use and keep checkpoints in the file.  Returns what to say about the one that was there."""
+        self.exploration.listener = listener
+        try:
+            self.exploration.resume(file)
+        except UnusableCheckpoint as why:
+            file.remove()
+            del self.exploration
+            self.exploration.resume(file)
+            message = f"the checkpoint of {self.model.name} was not used, because {why}"
+            return (Diagnostic("checkpoint", message, severity="warning"),)
+        states = self.exploration.coverage.states
+        message = f"{self.model.name} was resumed from a checkpoint with {states} states"
+        return (Diagnostic("checkpoint", message, severity="note"),) if states else ()
+
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:
         """The warnings about the model, as far as it has been explored."""
@@ -248,7 +264,7 @@ class ConfiguredModel:
     def outcomes(
         self,
         theorems: Iterable[SpecTheorem],
-        max_states: int = MAX_STATES,
+        max_states: int | None = MAX_STATES,
         status: Callable[[str], None] = lambda _: None,
         *,
         fail_fast: bool = True,
@@ -264,7 +280,7 @@ class ConfiguredModel:
         exploration, proofs = self.exploration, self._proofs(theorems)
         exploration.listener = ExplorationListener(violated, status)
         if self._only_reaches:
-            exploration.reach(max_states)
+            exploration.reach(max_states or MAX_STATES)
             return self._outcomes({})
         record = self.model.record
         ends_early = len(record.selected) == 1 if record.expect_violation else fail_fast

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.model_task import roots_beside
-from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.caching import Caches, user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
@@ -105,8 +105,16 @@ class ModelRunner:
         from tlaverify.api.exploring import ModelExplorer
         from tlaverify.check.session.find_model import resources_of
 
-        resources = resources_of(self.settings.jobs, self.settings.memory)
-        return ModelExplorer(self.project, self.run, self._task, resources)
+        settings = self.settings
+        folder = (settings.cache_dir or user_cache_folder()) / "checkpoints"
+        return ModelExplorer(
+            self.project,
+            self.run,
+            self._task,
+            resources_of(settings.jobs, settings.memory),
+            checkpoints=None if self.caches is None else folder,
+            tell=self.console.diagnostics,
+        )
 
     def _explore(self, record: ModelRecord, roots: Sequence[Path], entry: CachedModel | None) -> None:
         from tlaverify.api.exploring import ExploredModel

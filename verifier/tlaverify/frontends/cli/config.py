@@ -69,7 +69,7 @@ class Settings:
     recheck: float = 0.0
     cluster: str = ""
     ledgers: Path | None = None
-    max_states: int = 1_000_000
+    max_states: int | None = None
     skip_models: tuple[Path, ...] = ()
     fail_fast: bool = False
     strict: bool = False
@@ -77,6 +77,11 @@ class Settings:
     output_format: str = "text"
     quiet: bool = False
     color: bool = True
+
+    @property
+    def state_limit(self) -> int:
+        """``max_states`` for the commands that always have a limit."""
+        return self.max_states or 1_000_000
 
     @property
     def ledger_folder(self) -> Path:

@@ -205,9 +205,7 @@ class RunFlags(ModelFlags, ConfirmFlags):
     ] = None
     max_states: Annotated[
         int | None,
-        typer.Option(
-            "--max-states", metavar="N", help="Explore at most N states of a model (default 1000000)."
-        ),
+        typer.Option("--max-states", metavar="N", help="Explore at most N states of a model (default: all)."),
     ] = None
     verbose: Annotated[
         bool, typer.Option("--verbose", "-v", help="Print how often each action of a model was taken.")
@@ -256,7 +254,7 @@ class RunFlags(ModelFlags, ConfirmFlags):
             if file.suffix in (".tla", ".cfg"):
                 raise UsageProblem(f"{file} would be overwritten", "name a .dot file or a .json file")
 
-    def task(self, max_states: int, fail_fast: bool) -> ModelTask:
+    def task(self, max_states: int | None, fail_fast: bool) -> ModelTask:
         """What to do with each model.  A simulation without --seed gets a new one."""
         from tlaverify.api.model_task import ModelTask
         from tlaverify.models.modelcheck.resources import Simulation

@@ -23,7 +23,7 @@ def gate_of(settings: Settings) -> Gate:
         ledger_folder=settings.ledger_folder,
         folders=settings.folders,
         options=options_of(settings, parts=True),
-        max_states=settings.max_states,
+        max_states=settings.state_limit,
         skip_models=settings.skip_models,
         confirm=settings.confirm,
         cache=settings.cache,

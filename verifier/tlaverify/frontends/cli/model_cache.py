@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import json
-import os
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass
@@ -15,7 +14,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import project_folder, state_of
 from tlaverify.models.states.tlc.find import is_guessed, module_for, module_of
 from tlaverify.models.states.tlc.project import include_folders, is_edited_translation, record_of
-from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.models.states.tlc.record import ModelRecord, environment_digest
 from tlaverify.report.stored import build_value
 from tlaverify.solvers.schedule.identity import program_identity
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -74,7 +73,7 @@ class CachedModel:
             entry: _Entry = build_value(_Entry, json.loads(self._cache.get_document(self._key) or ""))
             if (
                 all(state_of(Path(path)) == state for path, state in entry.files.items())
-                and entry.environment in ("", _environment())
+                and entry.environment in ("", environment_digest())
                 and entry.edited == _edited(entry.report)
             ):
                 return entry.report
@@ -83,18 +82,13 @@ class CachedModel:
     def keep(self, report: ModelReport, files: Mapping[Path, str], reads_environment: bool) -> None:
         """``files`` has the state of each file when it was looked for, also of those that were missing."""
         states = {str(path): state for path, state in files.items()}
-        entry = _Entry(report, states, _edited(report), _environment() if reads_environment else "")
+        entry = _Entry(report, states, _edited(report), environment_digest() if reads_environment else "")
         if self._key:
             self._cache.put_document(self._key, json.dumps(asdict(entry)))
 
 
 def _edited(report: ModelReport) -> tuple[str, ...]:
     return tuple(file for file in report.files if is_edited_translation(Path(file)))
-
-
-def _environment() -> str:
-    """A specification may compute the name of a variable, so all of them count."""
-    return _digest(sorted(os.environ.items()))
 
 
 def _digest(value: object) -> str:

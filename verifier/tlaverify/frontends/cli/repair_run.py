@@ -60,7 +60,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
         tuple(flags.assume or ()),
         definition_digests(settings.ledger_folder),
         tuple(every),
-        settings.max_states,
+        settings.state_limit,
         skipped=settings.skip_models,
     )
     proving = replace(options_of(settings), fail_fast=False)

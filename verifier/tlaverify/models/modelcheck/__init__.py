@@ -11,6 +11,8 @@
 ``model``       a TLC configuration with its module; its checks, and the model to explore.
 ``checks``      what each check asks of states and steps, and the reports of violations.
 ``traversal``   breadth-first search and random walks; ``graph`` holds what they have found.
+``disk``        the part of the graph that does not fit into the memory.
+``checkpoints`` saves a search and resumes it; ``checkpoint_file`` has the format.
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
 ``channel``     the messages between them.

@@ -5,6 +5,7 @@ Unlike in TLC, the exploration goes on after a violation, until every check is s
 
 from __future__ import annotations
 
+import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -14,6 +15,8 @@ from random import Random
 from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
+from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
+from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
@@ -54,6 +57,9 @@ _LIVENESS_GROWTH: Final = 8
 """Liveness is checked again when the graph has grown by this factor."""
 _ELEMENTS_PER_TRANSITION: Final = 3
 """So many elements of a new value count as one transition.  This is an estimate, not a measurement."""
+_MIN_SPILL: Final = 50_000
+"""With fewer states, something else fills the memory."""
+_WALK_STARTS: Final = 1_000_000
 _WALK_LENGTH: Final = 200
 _SIMULATED_ROOTS: Final = 100_000
 """Listing more initial states would take longer than the walks."""
@@ -90,6 +96,9 @@ class ModelChecker:
         self._reached = ExplorationProgress(0, 0, 0)
         self._charged_elements = 0
         self._is_simulated = False
+        self._checkpoints: Checkpoints | None = None
+        self._capacity = 0
+        """The number of states that stay in memory; 0 until the first ones have gone to the disk."""
         self._checks: Final = Checks(
             model,
             self._space,
@@ -247,9 +256,46 @@ class ModelChecker:
             self.error = NotExplored("its values are nested too deeply", instance.system.place)
         except (MemoryLimit, MemoryError) as error:
             self.out_of_memory = str(error) or NO_MEMORY
+        except sqlite3.Error as error:
+            self.out_of_memory = f"states cannot be stored in the temporary folder (TMPDIR): {error}"
         finally:
             self._traversal.end_waves()
             instance.allow(None)
+
+    def resume(self, file: CheckpointFile) -> None:
+        """Go on from the checkpoint in the file, if any, and keep checkpoints there.  Call this first.
+
+        A search that the states alone do not determine has no checkpoints.  Raises UnusableCheckpoint.
+        """
+        instance = self.model.instance
+        if self.error or self._checks.liveness or self.reads_run or instance.has_random_steps:
+            return
+
+        def between() -> None:
+            self._make_room()
+            self._take_stock()
+
+        checkpoints = Checkpoints(file, self._space, self._graph, self._checks)
+        with self._limited(0):
+            checkpoints.restore(between)
+            self._checkpoints = checkpoints
+        if self._checkpoints is None and not self.out_of_memory:
+            raise UnusableCheckpoint("its findings cannot be reproduced")
+
+    def _make_room(self) -> None:
+        """Write a checkpoint if it is due, and move the states to the disk if the memory is tight."""
+        count, run = len(self._graph.in_memory()[0]), self.model.instance.run
+        self._memory.planned = self._graph.next_growth()
+        if not self._capacity and self._memory.is_tight and count >= _MIN_SPILL and not self._checks.liveness:
+            self._capacity = count // 2  # the rest is for new values
+        is_full = 0 < self._capacity <= count
+        has_effects = run.registers or run.files.written  # Init, which is not repeated, may have caused them
+        if self._checkpoints and not has_effects and (is_full or self._checkpoints.is_due):
+            self._checkpoints = self._checkpoints if self._checkpoints.save() else None
+        if is_full:
+            self.out_of_memory = "moving states to the disk was interrupted"  # that may lose some of them
+            self._graph.spill()
+            self.out_of_memory = ""
 
     def explore(
         self, limit: int, sparingly: bool = False, *, parallel: bool = False, interim: bool = False
@@ -271,6 +317,9 @@ class ModelChecker:
                     progress = len(known), len(self._graph.queue)
                     self._traversal.allow(ITERATIONS_PER_STATE * limit)
                 self._traversal.advance(limit, parallel)
+                if self._traversal.is_between_states and self.needs_states:
+                    self._make_room()
+                    known = self._graph.parents
                 self._take_stock()
                 if len(known) >= _LIVENESS_GROWTH * self._liveness_checked:
                     self._check_liveness(limit, parallel)
@@ -283,10 +332,12 @@ class ModelChecker:
         graph, stored = self._graph, self._space.layout.stored
         new_elements, self._charged_elements = stored - self._charged_elements, stored
         charge(Operation.TRANSITION, new_elements // _ELEMENTS_PER_TRANSITION)
-        self._reached = ExplorationProgress(len(graph.parents), graph.depth(), len(graph.queue))
+        self._reached = ExplorationProgress(
+            len(graph.parents), graph.depth(), len(graph.queue), self._memory.used
+        )
         # The caches stay small beside the graph, which is several times larger with edges.
-        self._space.forest.room = len(graph.parents) // 4 + 4 * len(graph.edges.following)
-        self._memory.planned = graph.next_growth() if graph.queue else 0
+        self._space.forest.room = (self._capacity or len(graph.parents)) // 4 + 4 * len(graph.edges.following)
+        self._memory.planned = graph.next_growth() if graph.queue and not self._capacity else 0
         self._workers.pulse()
 
     def _check_liveness(self, limit: int, parallel: bool) -> None:
@@ -370,7 +421,7 @@ class ModelChecker:
             return
         chance, starts, end = (
             Random(self._traversal.walked),
-            list(self._graph.queue),
+            list(islice(self._graph.queue, _WALK_STARTS if self.needs_states else 0)),
             self._traversal.walked + steps,
         )
         try:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
@@ -32,6 +32,12 @@ from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import Fault, NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
+
+Incident: TypeAlias = tuple[list[int], int | None, int | None]
+"""Where a check has failed: the walk, if any, and the keys of a step.
+
+An initial state has no first key.  A deadlock, or an error in an action, has no second one.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +88,7 @@ class Checks:
         self.failures = 0
         self.incomplete = ""
         """Why successors are missing although the exploration goes on."""
+        self.incidents: list[Incident] = []
 
     def add(self, check: Check) -> None:
         self.open[check] = None
@@ -160,9 +167,11 @@ class Checks:
                     continue
             except NotExplored as error:
                 if test.check in self.open:
+                    self._note_incident(parent, after)
                     self.give_up(test.check, error)
                     self.fault([*self._graph.path(parent), after], error, test.check.formula)
                 continue
+            self._note_incident(parent, after)
             if test.check.kind is CheckKind.POSSIBLE:
                 witness = self.violation([*self._graph.path(parent), after], negation(test.atom.term)).trace
                 self._close(test.check, Finding(Status.WITNESSED, self._coverage(), witness=witness))
@@ -174,6 +183,29 @@ class Checks:
             assert test.check.formula is not None
             keys = [*self._graph.path(parent), after]
             self.violate(test.check, self.violation(keys, test.check.formula, test.atom))
+
+    def _note_incident(self, key: int | None, after: int | None) -> None:
+        self.incidents.append(([*self._graph.walk], key, after))
+
+    def replay(self, incidents: Iterable[Incident]) -> None:
+        """Find again what another search has found in the same graph.  Raises NotExplored."""
+        for walk, key, after in incidents:
+            self._graph.walk, failures = walk, self.failures
+            if after is None:
+                assert key is not None
+                if not self._space.successors(key, self.failed) and failures == self.failures:
+                    self.deadlock(key)
+            elif key is None:
+                self.test([*self.initial_tests, *self.state_tests], None, after, after)
+            else:
+                self.test(self.step_tests, key, key, after)
+                self.test(self.state_tests, key, after, after)
+        self._graph.walk = []
+
+    def summary(self) -> str:
+        """Tells whether two searches have come to the same conclusions."""
+        settled = sorted((check.name, finding.status.name) for check, finding in self.findings.items())
+        return repr((settled, sorted(check.name for check in self.false_if_fair), self.incomplete))
 
     def _close(self, check: Check, finding: Finding) -> None:
         self.findings.setdefault(check, finding)
@@ -225,6 +257,7 @@ class Checks:
 
     def deadlock(self, key: int) -> None:
         if DEADLOCK in self.open:
+            self._note_incident(key, None)
             violation = self.violation(
                 self._graph.path(key), builtin("ENABLED", self._model.instance.system.next)
             )
@@ -234,6 +267,8 @@ class Checks:
         """An action cannot be evaluated in a state.  After a fault, the other actions are still explored."""
         if error.fault is None:
             raise error
+        if not self.failures or _check_of(error) not in self.findings:
+            self._note_incident(key, None)
         self.failures += 1
         what = "an assertion fails" if error.fault is Fault.ASSERTION else "an expression has no value"
         self.incomplete = self.incomplete or f"steps are missing where {what}"

@@ -25,6 +25,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import (
     has_fair_behaviour,
@@ -125,6 +126,7 @@ class Exploration:
         self._hidden: dict[Check, Finding] = {}
         self._unreduced: ModelChecker | None = None
         self._walked_early = False
+        self._resumed = 0
         self._changed: list[Symbol] = []
         self._simulation: Final = simulation
         self._open(tuple(assumed))
@@ -238,8 +240,8 @@ class Exploration:
         def progress(now: ExplorationProgress) -> None:
             line = f"exploring the model in {self.model.name}: {now.states} states"
             if now.states > _FIRST_STATES:
-                rate = now.states / (time.perf_counter() - started)
-                line += f", depth {now.depth}, queue {now.queue}, {rate:.0f} states/s"
+                rate = max(0, now.states - self._resumed) / (time.perf_counter() - started)
+                line += f", depth {now.depth}, queue {now.queue}, {rate:.0f} states/s, {now.memory} MiB"
             self.listener.status(line)
 
         return ModelChecker(finite, checks, self._undecided, violated, progress, resources=self._resources)
@@ -306,6 +308,12 @@ class Exploration:
         modules = (m for m in self.model.program.modules.values() if not m.library)
         return any(two_readings(Program({m.name: m}, m)) for m in modules)
 
+    def resume(self, file: CheckpointFile) -> None:
+        """As ``ModelChecker.resume``.  After UnusableCheckpoint, this exploration is of no further use."""
+        if self.checker is not None and self._simulation is None:
+            self.checker.resume(file)
+            self._resumed = self.coverage.states
+
     def explore(
         self, limit: int, sparingly: bool = False, *, parallel: bool = False, interim: bool = False
     ) -> None:
@@ -357,11 +365,16 @@ class Exploration:
         with run.without_effects():
             self._unreduced.explore(limit, sparingly=True)
 
-    def finish(self, max_states: int, proofs: Mapping[Check, Proof], until_violated: bool = False) -> None:
+    def finish(
+        self, max_states: int | None, proofs: Mapping[Check, Proof], until_violated: bool = False
+    ) -> None:
         """Explore as far as the answers require.  The proved checks are evaluated, too.
 
+        max_states      None goes beyond ``MAX_STATES`` while nothing is violated and a check lacks a proof.
         until_violated  whether to stop soon after the first violation.
         """
+        is_open_ended = max_states is None
+        max_states = MAX_STATES if max_states is None else max_states
         if (checker := self.checker) is None:
             return
         if self._simulation is not None:
@@ -387,6 +400,8 @@ class Exploration:
                 checker.stop_liveness(covered)
         if not sparingly:
             checker.walk(max_states // _STATES_PER_WALK_STEP)
+            if is_open_ended:
+                max_states = self._explore_to_the_end(checker)
         if checker.out_of_memory and covered and not checker.coverage.complete:
             self._note_early_end(checker.out_of_memory)
         elif sparingly and checker.needs_states and checker.coverage.states < max_states:
@@ -398,6 +413,14 @@ class Exploration:
                 self._check_fairness(checker, max_states)
         except MemoryLimit as limit_reached:
             self._add_problem(FAIRNESS, f"none was found, and {limit_reached}")
+
+    def _explore_to_the_end(self, checker: ModelChecker) -> int:
+        """Raise the limit as long as the search reaches it.  Returns the last limit."""
+        limit = MAX_STATES
+        while checker.needs_states and checker.coverage.states >= limit and not self.is_violated:
+            limit = checker.coverage.states + MAX_STATES
+            self.explore(limit, parallel=True, interim=True)
+        return max(limit, checker.coverage.states + 1)
 
     def reach(self, max_states: int) -> None:
         """Like ``finish``, but end soon after each check has its witness."""

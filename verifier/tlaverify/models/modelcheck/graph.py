@@ -4,15 +4,20 @@ from __future__ import annotations
 
 import sys
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Reversible, Sequence
 from dataclasses import dataclass, field
-from itertools import count, islice
-from typing import Final
+from itertools import chain, count, islice
+from typing import Final, TypeVar
 
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.disk import DiskParents, DiskQueue
 from tlaverify.models.modelcheck.results import ActionCoverage
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.systems.system import Action
+
+T = TypeVar("T")
+
+_SAMPLE_PER_SPILL: Final = 100
 
 
 class NumberedEdges:
@@ -67,8 +72,8 @@ class ExploredGraph:
     """
 
     fingerprint: Callable[[int], int] | None = None
-    parents: dict[int, int | None] = field(default_factory=dict)
-    queue: deque[int] = field(default_factory=deque)
+    parents: dict[int, int | None] | DiskParents = field(default_factory=dict)
+    queue: deque[int] | DiskQueue = field(default_factory=deque)
     roots: list[int] = field(default_factory=list)
     edges: NumberedEdges = field(default_factory=NumberedEdges)
     rejected: dict[str, None] = field(default_factory=dict)
@@ -80,6 +85,24 @@ class ExploredGraph:
     is_started: bool = False
     queued_after: dict[int, int] = field(default_factory=dict)
     _measured: dict[int | None, int] = field(default_factory=dict)
+    _spilled_sample: list[int] = field(default_factory=list)
+
+    def in_memory(self) -> tuple[dict[int, int | None], deque[int]]:
+        """The newest parts of ``parents`` and ``queue``: at least all that came after the last ``spill``."""
+        return (
+            self.parents.recent if isinstance(self.parents, DiskParents) else self.parents,
+            self.queue.recent if isinstance(self.queue, DiskQueue) else self.queue,
+        )
+
+    def spill(self) -> None:
+        """Move the states to the disk.  This may replace ``parents`` and ``queue``.  Raises sqlite3.Error."""
+        self._spilled_sample += _spread(self._keys_in_memory(), _SAMPLE_PER_SPILL)
+        if isinstance(self.parents, dict):
+            self.parents = DiskParents(self.parents)
+        if isinstance(self.queue, deque):
+            self.queue = DiskQueue(self.queue)
+        self.parents.flush()
+        self.queue.flush()
 
     def _parent(self, key: int) -> int | None:
         return self.parents[key if self.fingerprint is None else self.fingerprint(key)]
@@ -130,14 +153,18 @@ class ExploredGraph:
 
     def sample(self, count: int) -> list[int]:
         """The keys of at most ``count`` states, evenly spread over the order of their discovery."""
-        keys: Collection[int] = self.parents
-        if self.fingerprint is not None:
-            keys = dict.fromkeys([*(key for key in self.parents.values() if key is not None), *self.queue])
-        return [*islice(keys, 0, None, len(keys) // count + 1)]
+        keys = _spread(self._keys_in_memory(), count)
+        return _spread([*self._spilled_sample, *keys], count) if self._spilled_sample else keys
+
+    def _keys_in_memory(self) -> Collection[int]:
+        parents, queue = self.in_memory()
+        if self.fingerprint is None:
+            return parents
+        return dict.fromkeys(chain((key for key in parents.values() if key is not None), queue))
 
     def next_growth(self) -> int:
         """The bytes that are allocated at once when the tables double."""
-        return 2 * sum(map(sys.getsizeof, (self.parents, self.edges.numbers, self.edges.following)))
+        return 2 * sum(map(sys.getsizeof, (self.in_memory()[0], self.edges.numbers, self.edges.following)))
 
     def by_action(self, actions: Sequence[Action]) -> tuple[ActionCoverage, ...]:
         """The counts of the system's actions.  Several calls of one definition share a row."""
@@ -147,3 +174,11 @@ class ExploredGraph:
             taken, found = row.taken + self.taken[number], row.new_states + self.found[number]
             rows[action.name, action.place] = ActionCoverage(action.name, action.place, taken, found)
         return tuple(rows.values())
+
+
+def _spread(keys: Collection[int], count: int) -> list[int]:
+    return [*islice(keys, 0, None, len(keys) // count + 1)]
+
+
+def last_items(items: Reversible[T], count: int) -> list[T]:
+    return [*islice(reversed(items), count)][::-1]

@@ -69,7 +69,9 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
         terms = [view]  # as it is written, so that a failure has its place
     # A component of the view that is not a variable gets a cell of its own.
     computed = [
-        (space.evaluator(term, formula=False), StateCell(layout)) for term in terms if term not in named
+        (space.evaluator(term, formula=False), StateCell(layout, f"view {i}"))
+        for i, term in enumerate(terms)
+        if term not in named
     ]
     visible = space.projection(seen)
 

@@ -13,6 +13,7 @@ CELLS_FROM: Final = 500
 NO_MEMORY: Final = "the machine has no more memory"
 _RESERVE_MIB: Final = 128
 """The memory that stays free on the machine, for the growth between two measurements."""
+_TIGHT_SHARE: Final = 0.6
 _INTERVAL_SECONDS: Final = 0.05
 """A measurement reads several files, so it is not repeated at once."""
 
@@ -55,7 +56,7 @@ class Simulation:
 
 
 class MemoryLimit(Exception):
-    """More work would take too much memory.  The message says which limit was reached."""
+    """More work would take too much memory or disk space.  The message says which limit was reached."""
 
 
 class MemoryWatch:
@@ -64,6 +65,8 @@ class MemoryWatch:
     def __init__(self, limit: int) -> None:
         self._limit, self._start = limit, resident(os.getpid()) or 0
         self._reserve, self._due = _RESERVE_MIB, 0.0
+        self.used = 0
+        """The growth in MiB at the last measurement."""
         self.planned = 0
         """The bytes that the process may soon allocate at once."""
 
@@ -71,12 +74,19 @@ class MemoryWatch:
         """Let this process stop before the others when the machine runs short, which frees its memory."""
         self._reserve *= 3
 
+    @property
+    def is_tight(self) -> bool:
+        """Whether it is time to move states to the disk, which takes some memory itself."""
+        needed = self.used + (self.planned >> 20)
+        return needed >= _TIGHT_SHARE * self._limit > 0
+
     def check(self) -> None:
         """Raise MemoryLimit unless there is room for more."""
         if time.monotonic() < self._due:
             return
         planned = self.planned >> 20
-        if (resident(os.getpid()) or 0) - self._start + planned >= self._limit > 0:
+        self.used = (resident(os.getpid()) or 0) - self._start
+        if self.used + planned >= self._limit > 0:
             raise MemoryLimit(f"the memory limit of {self._limit} MiB was reached (--memory)")
         if (free := available()) is not None and free - planned < self._reserve:
             raise MemoryLimit(NO_MEMORY)

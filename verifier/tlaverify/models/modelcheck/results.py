@@ -100,11 +100,15 @@ class ActionCoverage:
 
 @dataclass(frozen=True, slots=True)
 class ExplorationProgress:
-    """The number of known states, of those on the path to the newest, and of those still to be expanded."""
+    """The number of known states, of those on the path to the newest, and of those still to be expanded.
+
+    memory  the MiB by which the process has grown.
+    """
 
     states: int
     depth: int
     queue: int
+    memory: int = 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -102,6 +102,11 @@ class Traversal:
     def exhausted(self) -> bool:
         return self._graph.is_started and not self._graph.queue
 
+    @property
+    def is_between_states(self) -> bool:
+        """Whether the graph alone tells how the search goes on."""
+        return self._graph.is_started and self._rest is None
+
     def allow(self, iterations: int) -> None:
         """From now on, let generated code take so many iterations, and those of one batch."""
         self._model.instance.allow(
@@ -226,7 +231,7 @@ class Traversal:
     def _expand_first(self) -> Iterator[bool]:
         """Expand the first state of the queue.  It may have a million steps, so yield after each batch."""
         graph, parents = self._graph, self._graph.parents
-        key, failures = graph.queue[0], self._checks.failures
+        key, failures = next(iter(graph.queue)), self._checks.failures
         steps = self._space.transitions.steps(key, self._checks.failed)
         charge(Operation.TRANSITION, 2 * len(steps) + len(self._checks.state_tests) + 4)
         if not steps and failures == self._checks.failures:
@@ -340,8 +345,9 @@ class Traversal:
         graph = self._graph
         self.walked += 1
         graph.taken[action] += 1
-        graph.found[action] += after not in graph.parents
-        graph.parents.setdefault(after, key)
+        if after not in graph.parents:
+            graph.found[action] += 1
+            graph.parents[after] = key
         graph.walk.append(after)
         if self._checks.liveness:
             graph.edges.add_step(key, after)

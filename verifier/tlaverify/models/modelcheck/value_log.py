@@ -25,19 +25,53 @@ class NotShared(Exception):
     """A value cannot be written to the log."""
 
 
-class ValueLog:
-    """Numbers the new values of a layout until ``close``.  Create it before forking.  Raises OSError.
+class ValueTable:
+    """Turns values into records for ``marshal``, and back.
 
     Values such as sets of messages have most elements in common.  So each part of a value is written once,
-    and later records refer to it by its position.
+    and later records refer to it by its position in ``values``.
     """
+
+    def __init__(self) -> None:
+        self.values: Final[list[Any]] = []
+        self._positions: dict[Any, int] = {}
+
+    def load(self, parts: list[tuple[int, Any]]) -> None:
+        for form, content in parts:
+            self._remember(self._build(_FORMS[form], content))
+
+    def position(self, value: Any, new_parts: list[tuple[int, Any]]) -> int:
+        """The number of a value.  The records for its unknown parts are appended to ``new_parts``."""
+        if (known := self._positions.get(value)) is not None:
+            return known
+        content, form = value, type(value)
+        if form in (frozenset, tuple, Function):
+            inner = chain(value, value.values()) if form is Function else value
+            content = [self._positions.get(part) or self.position(part, new_parts) for part in inner]
+        elif form in (Model, Boolean):
+            content = value.name if form is Model else value.value
+        new_parts.append((_FORMS.index(form), content))
+        return self._remember(value)
+
+    def _build(self, form: Any, content: Any) -> Any:
+        if type(content) is not list:
+            return boolean(content) if form is Boolean else form(content)
+        inner, half = list(map(self.values.__getitem__, content)), len(content) // 2
+        return Function(zip(inner[:half], inner[half:], strict=True)) if form is Function else form(inner)
+
+    def _remember(self, value: Any) -> int:
+        self.values.append(value)
+        return self._positions.setdefault(value, len(self.values) - 1)
+
+
+class ValueLog:
+    """Numbers the new values of a layout until ``close``.  Create it before forking.  Raises OSError."""
 
     def __init__(self, layout: StateLayout) -> None:
         self._layout = layout
         self._length = memoryview(mmap.mmap(-1, _SIZE_BYTES)).cast("Q")
         self._file, self._read = _open_unnamed_file(), 0
-        self._parts: list[Any] = []
-        self._positions: dict[Any, int] = {}
+        self._table = ValueTable()
         layout.on_new = self._add
 
     def close(self) -> None:
@@ -55,9 +89,8 @@ class ValueLog:
             while size:
                 end = _SIZE_BYTES + int.from_bytes(data[:_SIZE_BYTES])
                 cell, position, new_parts = marshal.loads(data[_SIZE_BYTES:end])
-                for form, content in new_parts:
-                    self._remember(self._build(_FORMS[form], content))
-                self._layout.add(self._layout.cells[cell], self._parts[position])
+                self._table.load(new_parts)
+                self._layout.add(self._layout.cells[cell], self._table.values[position])
                 data, size = data[end:], size - end
         except Exception as error:  # as in ``_add``
             raise NotShared from error
@@ -77,33 +110,11 @@ class ValueLog:
 
     def _append(self, cell: StateCell, value: Value) -> None:
         new_parts: list[tuple[int, Any]] = []
-        record = marshal.dumps((cell.index, self._position(value, new_parts), new_parts))
+        record = marshal.dumps((cell.index, self._table.position(value, new_parts), new_parts))
         record = len(record).to_bytes(_SIZE_BYTES) + record
         if os.pwrite(self._file, record, self._read) != len(record):
             raise NotShared
         self._length[0] = self._read = self._read + len(record)
-
-    def _position(self, value: Any, new_parts: list[tuple[int, Any]]) -> int:
-        if (known := self._positions.get(value)) is not None:
-            return known
-        content, form = value, type(value)
-        if form in (frozenset, tuple, Function):
-            inner = chain(value, value.values()) if form is Function else value
-            content = [self._positions.get(part) or self._position(part, new_parts) for part in inner]
-        elif form in (Model, Boolean):
-            content = value.name if form is Model else value.value
-        new_parts.append((_FORMS.index(form), content))
-        return self._remember(value)
-
-    def _build(self, form: Any, content: Any) -> Any:
-        if type(content) is not list:
-            return boolean(content) if form is Boolean else form(content)
-        inner, half = list(map(self._parts.__getitem__, content)), len(content) // 2
-        return Function(zip(inner[:half], inner[half:], strict=True)) if form is Function else form(inner)
-
-    def _remember(self, value: Any) -> int:
-        self._parts.append(value)
-        return self._positions.setdefault(value, len(self._parts) - 1)
 
 
 def _open_unnamed_file() -> int:

@@ -10,14 +10,14 @@ The next waves are submitted before one is merged, so that the workers need not 
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Callable, Iterable, Reversible, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import chain, filterfalse, islice
 from math import ceil
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
@@ -121,7 +121,7 @@ class Waves:
             graph.roots += new
             graph.queue.extend(new)
             graph.parents.update(new)
-            graph.newest = graph.queue[-1]
+            graph.newest = graph.roots[-1]
 
     def _merge(self, sources: list[int], expansions: list[_Expansion], limit: int) -> None:
         graph, seen = self._graph, self._graph.parents
@@ -129,8 +129,8 @@ class Waves:
         known = seen if graph.fingerprint is None else ()
         for found, first_steps, *_ in expansions:
             for key, origin in zip(found, first_steps, strict=True):
-                if key not in known:
-                    origins.setdefault(key, origin)
+                if key not in origins and key not in known:  # the second test may read the disk
+                    origins[key] = origin
         if graph.fingerprint is None:
             keys = list(origins)
             rejected = self._rejected(keys)
@@ -152,7 +152,7 @@ class Waves:
             if rejected:
                 rows = [filterfalse(rejected.__contains__, row) for row in rows]
             graph.edges.add(rows)
-        graph.newest = graph.queue[-1]
+        graph.newest = keys[-1] if keys else graph.newest
         graph.found.update([origin % actions for origin in steps])
         totals = map(sum, zip(*(taken for _, _, taken, *_ in expansions), strict=True))
         graph.taken.update(Counter(dict(enumerate(totals))))
@@ -204,7 +204,7 @@ class Waves:
         per_step = len(expected.step_tests) + (2 if expected.keep_edges else 1)
         charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
         new = len(origins) - before
-        return _last(origins, new), _last(origins.values(), new), taken, edges, outside
+        return last_items(origins, new), last_items(origins.values(), new), taken, edges, outside
 
     def _allows(self, key: int, after: int, outside: list[int]) -> bool:
         for holds in self._expected.step_tests:
@@ -237,10 +237,6 @@ class Waves:
         """The checker records which constraints have an effect."""
         if constraint not in self._graph.rejected:
             raise _Remarkable
-
-
-def _last(numbers: Reversible[int], count: int) -> list[int]:
-    return [*islice(reversed(numbers), count)][::-1]
 
 
 def _chunks(keys: list[int]) -> list[list[int]]:

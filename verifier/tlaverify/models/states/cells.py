@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from operator import getitem
 from typing import Any, Final, TypeAlias, TypeVar
 
-from tlaverify.models.evaluate.values import Function, Value, pairs
+from tlaverify.models.evaluate.values import Function, Value, pairs, to_text
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -71,12 +71,12 @@ class StatePart:
 
 
 class StateCell(StatePart):
-    """A part that is not split.  Its first value has the code 0."""
+    """A part that is not split.  Its first value has the code 0.  Its name is the same in every run."""
 
-    __slots__ = ("index",)
+    __slots__ = ("index", "name")
 
-    def __init__(self, layout: StateLayout, domains: CellSet = 0) -> None:
-        self.index = len(layout.cells)
+    def __init__(self, layout: StateLayout, name: str, domains: CellSet = 0) -> None:
+        self.index, self.name = len(layout.cells), name
         self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
         self.values, self.codes, self.entries = {}, Memo(lambda value: layout.on_new(self, value)), {}
         layout.cells.append(self)
@@ -135,6 +135,12 @@ class StateLayout:
         """Gives a new value its code.  Processes that share the layout must agree on the order."""
         self.stored = 0
         """The number of elements in all stored values, as a measure of the memory that they take."""
+        self._journal: list[tuple[StateCell, Value]] | None = None
+
+    def start_journal(self) -> list[tuple[StateCell, Value]]:
+        """A list to which each new value is appended from now on, with its cell."""
+        self._journal = []
+        return self._journal
 
     def _project(self, cells: CellSet) -> Projection:
         return Projection(cells, sum(c.field.mask for c in self.cells if cells >> c.index & 1))
@@ -162,6 +168,8 @@ class StateLayout:
             self.stored += len(value)
         cell.values[code] = value
         cell.codes[value] = code
+        if self._journal is not None:
+            self._journal.append((cell, value))
         return code
 
     def _widen(self, cell: StateCell) -> int:
@@ -175,7 +183,7 @@ class StateLayout:
 
     def key(self, state: tuple[Value, ...]) -> int:
         if not self.variables:
-            variables = [self._split(value, 0, _MAX_CELLS) for value in state]
+            variables = [self._split(value, str(i), 0, _MAX_CELLS) for i, value in enumerate(state)]
             for indices, projection in self._wanted.items():
                 projection.cells = sum(variables[i].field.cells for i in indices)
             self._fields = [(part.values, part.field) for part in variables]
@@ -185,15 +193,18 @@ class StateLayout:
     def state(self, key: int) -> tuple[Value, ...]:
         return tuple([values[key & field.mask] for values, field in self._fields])
 
-    def _split(self, value: Value, domains: CellSet, room: int) -> StatePart:
-        cell = StateCell(self, domains)
+    def _split(self, value: Value, name: str, domains: CellSet, room: int) -> StatePart:
+        cell = StateCell(self, name, domains)
         if (
             isinstance(value, tuple | Function)
             and 0 < len(value) <= room
             and domains.bit_count() < _MAX_DEPTH
         ):
             inner, room = domains | cell.field.cells, room // len(value)
-            entries = {x: self._split(entry, inner, room) for x, entry in pairs(value).items()}
+            entries = {
+                x: self._split(entry, f"{name}[{to_text(x)}]", inner, room)
+                for x, entry in pairs(value).items()
+            }
             return SplitFunction(self, type(value), cell, entries)
         self.add(cell, value)
         return cell

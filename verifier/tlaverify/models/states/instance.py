@@ -72,6 +72,7 @@ class Notes(NamedTuple):
     cut: bool
     printed: tuple[str, ...]
     files: Mapping[Path, str]
+    reads_environment: bool
 
 
 class Instance:
@@ -165,16 +166,27 @@ class Instance:
     def note_departure(self, text: str) -> None:
         self._meaning.departures[text] = None
 
+    def notes(self) -> Notes:
+        return Notes(
+            departures=self.departures,
+            relied=self.relied,
+            cut=self.reach.cut,
+            printed=tuple(self.run.printed),
+            files=self.run.files.states,
+            reads_environment=self.run.files.reads_environment,
+        )
+
     def take_notes(self) -> Notes:
         """What this copy of an instance has met in a worker, for ``note_all`` in the main process."""
-        printed, self.run.printed = tuple(self.run.printed), {}
-        return Notes(self.departures, self.relied, self.reach.cut, printed, self.run.files.states)
+        notes, self.run.printed = self.notes(), {}
+        return notes
 
     def note_all(self, notes: Notes) -> None:
         self._meaning.departures.update(dict.fromkeys(notes.departures))
         self._writer.facts.relied.update(dict.fromkeys(notes.relied))
         self.reach.cut |= notes.cut
         self.run.files.states.update(notes.files)
+        self.run.files.reads_environment |= notes.reads_environment
         for line in notes.printed:
             self.run.add_line(line)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import os
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
@@ -71,3 +73,8 @@ class ModelRecord:
 
 
 NO_OVERRIDES: Final = ModelRecord()
+
+
+def environment_digest() -> str:
+    """Identifies what ``IOEnv`` reads.  A model may compute a variable's name, so all of them count."""
+    return hashlib.sha256(ascii(sorted(os.environ.items())).encode()).hexdigest()

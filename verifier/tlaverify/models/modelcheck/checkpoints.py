@@ -1,0 +1,148 @@
+"""Save a breadth-first search as it grows, and resume it in another process (ADR 069)."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from tlaverify.language.semantics.files import state_of
+from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
+from tlaverify.models.modelcheck.checks import Checks, Incident
+from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
+from tlaverify.models.modelcheck.resources import MemoryLimit
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.value_log import ValueTable
+from tlaverify.models.states.instance import Notes
+from tlaverify.models.states.tlc.record import environment_digest
+
+INTERVAL_SECONDS = 10.0
+
+
+class _Increment(NamedTuple):
+    """What a search has added since the last checkpoint, and then all that is small.
+
+    parts    the records of a ``ValueTable``.  ``first`` is the position of the first state in it.
+    values   for each new value, in the order of the codes: the name of its cell, and its position.
+    queued   the new states that are still in the queue, which has ``waiting`` states in all.
+    checks   ``Checks.summary``, which the ``incidents`` must bring about again.
+    """
+
+    parts: list[tuple[int, Any]]
+    first: int
+    values: list[tuple[str, int]]
+    roots: list[int]
+    states: list[int]
+    parents: list[int | None]
+    queued: list[int]
+    waiting: int
+    newest: int | None
+    taken: dict[int, int]
+    found: dict[int, int]
+    rejected: dict[str, None]
+    notes: dict[str, Any]
+    environment: str
+    incidents: list[Incident]
+    checks: str
+
+
+class Checkpoints:
+    """The checkpoints of a search without liveness.  Create this before the first state is encoded."""
+
+    def __init__(self, file: CheckpointFile, space: StateSpace, graph: ExploredGraph, checks: Checks) -> None:
+        self._file, self._space, self._graph, self._checks = file, space, graph, checks
+        self._journal: Final = space.layout.start_journal()
+        self._saved_states, self._saved_at = 0, time.monotonic()
+
+    @property
+    def is_due(self) -> bool:
+        return time.monotonic() - self._saved_at >= INTERVAL_SECONDS
+
+    def save(self) -> bool:
+        """Call this between the expansions of two states, and before each spill.
+
+        Returns False if not even the first checkpoint can be written, as with a read-only cache.  A later
+        failure raises MemoryLimit.
+        """
+        graph, notes, table = self._graph, self._space.instance.notes(), ValueTable()
+        parents, queue = graph.in_memory()
+        new = len(graph.parents) - self._saved_states
+        parts: list[tuple[int, Any]] = []
+        increment = _Increment(
+            parts=parts,
+            first=table.position(self._space.state(0), parts),
+            values=[(cell.name, table.position(value, parts)) for cell, value in self._journal],
+            roots=[] if self._saved_states else graph.roots,
+            states=last_items(parents, new),
+            parents=last_items(parents.values(), new),
+            queued=last_items(queue, new),
+            waiting=len(graph.queue),
+            newest=graph.newest,
+            taken=dict(graph.taken),
+            found=dict(graph.found),
+            rejected=graph.rejected,
+            notes=notes._asdict() | {"files": {str(path): state for path, state in notes.files.items()}},
+            environment=environment_digest() if notes.reads_environment else "",
+            incidents=self._checks.incidents,
+            checks=self._checks.summary(),
+        )
+        try:
+            self._file.append(tuple(increment))
+        except OSError as error:
+            if not self._saved_states:
+                return False
+            problem = f"cannot write the checkpoint {self._file.path}: {error.strerror}"
+            raise MemoryLimit(f"{problem}; fix that and run the command again, or use --no-cache") from None
+        self._journal.clear()
+        self._saved_states, self._saved_at = len(graph.parents), time.monotonic()
+        return True
+
+    def restore(self, between: Callable[[], None]) -> None:
+        """Load the file into the empty graph.  After UnusableCheckpoint, the search is of no further use.
+
+        between  is called after each increment, to report the progress and to make room.
+        """
+        replayed = 0
+        for record in self._file.read():
+            increment = _Increment(*record)
+            self._restore_notes(increment)
+            self._restore_values(increment)
+            self._restore_graph(increment)
+            self._checks.replay(increment.incidents[replayed:])
+            self._checks.incidents, replayed = increment.incidents, len(increment.incidents)
+            if self._checks.summary() != increment.checks:
+                raise UnusableCheckpoint("its findings cannot be reproduced")
+            between()
+        self._saved_states, self._saved_at = len(self._graph.parents), time.monotonic()
+
+    def _restore_notes(self, increment: _Increment) -> None:
+        files = {Path(path): state for path, state in increment.notes["files"].items()}
+        for path, state in files.items():
+            if state_of(path) != state:
+                raise UnusableCheckpoint(f"{path} has changed")
+        if increment.environment not in ("", environment_digest()):
+            raise UnusableCheckpoint("the environment has changed")
+        self._space.instance.note_all(Notes(**increment.notes)._replace(files=files))
+
+    def _restore_values(self, increment: _Increment) -> None:
+        """The same values in the same order get the same codes, so the keys keep their meaning."""
+        layout, table = self._space.layout, ValueTable()
+        table.load(increment.parts)
+        layout.key(table.values[increment.first])
+        cells = {cell.name: cell for cell in layout.cells}
+        for name, position in increment.values:
+            layout.add(cells[name], table.values[position])
+        self._journal.clear()
+
+    def _restore_graph(self, increment: _Increment) -> None:
+        graph = self._graph
+        graph.roots += increment.roots
+        graph.parents.update(zip(increment.states, increment.parents, strict=True))
+        graph.queue.extend(increment.queued)
+        for _ in range(len(graph.queue) - increment.waiting):
+            graph.queue.popleft()
+        graph.newest, graph.rejected = increment.newest, increment.rejected
+        graph.taken, graph.found = Counter(increment.taken), Counter(increment.found)
+        graph.is_started = True
