@@ -106,3 +106,28 @@ def test_only_a_snapshot_of_the_toolbox_keeps_its_copies(folder: Folder, model: 
     folder.module(f"M.toolbox/{model}/M", STILL.format(1))
     folder.module(f"M.toolbox/{model}/MC", "EXTENDS M", PLAIN)
     assert folder.verify(f"check M.toolbox/{model}/MC.cfg") == code
+
+
+@pytest.mark.parametrize("between", ["", "\nMine == 1\n\\*"])
+def test_a_sentence_about_markers_is_none(folder: Folder, between: str) -> None:
+    sentence = f"\\* It goes between BEGIN TRANSLATION {between} and END TRANSLATION."
+    folder.module("M", f"{ALGORITHM}\n{sentence}\nInv == x < 2", PLAIN)
+    assert folder.verify("check M.tla") == folder.verify("translate M.tla") == 0
+    assert sentence in Path("M.tla").read_text(encoding="utf-8")
+
+
+def test_a_copy_cannot_change_a_theorem_that_is_used_as_a_formula(folder: Folder) -> None:
+    folder.module("lib/H", "EXTENDS FiniteSetTheorems\nF == FS_EmptySet!1")
+    folder.module("lib/L", "EXTENDS H\nTHEOREM T == F BY FS_EmptySet DEF F")
+    folder.module("s/FiniteSetTheorems", "FS_EmptySet == FALSE /\\ FALSE")
+    folder.module("s/M", "EXTENDS L\nTHEOREM FALSE BY T DEF F")
+    assert folder.verify("check . -I lib") == 4
+
+
+def test_two_data_files_of_one_name_are_refused(folder: Folder) -> None:
+    folder.module("spec/M", "EXTENDS Json\n" + STILL.format('JsonDeserialize("d.json")[1]'), PLAIN)
+    Path("spec/d.json").write_text("[0]", encoding="utf-8")
+    assert folder.verify("check spec/M.tla") == 0
+    Path("d.json").write_text("[1]", encoding="utf-8")
+    assert folder.verify("check spec/M.tla") != 0
+    assert "which differ" in folder.output

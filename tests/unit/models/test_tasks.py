@@ -196,3 +196,17 @@ def test_no_pass_outlives_a_change(cached: Folder, monkeypatch: pytest.MonkeyPat
     else:
         cached.edit(change, "0", "1")
     assert cached.verify("check M.cfg -I lib") == 10
+
+
+def test_symmetry_hides_no_witness(folder: Folder) -> None:
+    body = "CONSTANTS a, b\nVARIABLE x\nInit == x = 0\nNext == x' \\in {a, b}\nSwap == Permutations({a, b})"
+    folder.module("S", body, "INIT Init NEXT Next SYMMETRY Swap CONSTANTS a = a b = b")
+    assert folder.verify("check S.tla --reach x=a --reach x=b") == 0
+    assert folder.verify("check S.tla --set x=1") == 2
+
+
+def test_a_simulation_has_no_diameter(folder: Folder) -> None:
+    body = 'VARIABLE x\nInit == x = 0\nNext == x\' = 1 - x\nDone == TLCGet("stats").diameter = 2'
+    folder.module("S", body, "INIT Init NEXT Next POSTCONDITION Done")
+    assert folder.verify("check S.tla") == 0
+    assert folder.verify("check S.tla --simulate --runs 2") == 11

@@ -48,6 +48,8 @@ def evaluate_text(
     workspace = Workspace()
     if file is None and (record.config or record.constants):
         raise UsageProblem("constants need a module", "name it after the expression")
+    if file is not None and not file.is_file():
+        raise UsageProblem(f"there is no file {file}")
     model = None if file is None else find_model(workspace, file, roots, record.config, record)
     if model is not None:
         assert file is not None

@@ -153,6 +153,9 @@ class ConfiguredModel:
         assert model is not None
         if reach:
             model = replace(model, record=replace(model.record, expect_violation=""))
+            # A target need not respect the reductions, which could then hide its witness.
+            sections = {**model.configuration.others, "symmetry": (), "view": ()}
+            model = replace(model, configuration=replace(model.configuration, others=sections))
         self._resources, self._simulation, self._only_reaches = resources, simulation, bool(reach)
         self.file: Final = file
         self.model: Final[TlcModel] = model

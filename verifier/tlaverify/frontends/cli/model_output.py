@@ -12,11 +12,13 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.snapshot import warnings_of
 from tlaverify.check.session.transcript import CheckTable
 from tlaverify.check.session.translations import judge_staleness
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.flags import RunFlags
 from tlaverify.frontends.cli.model_cache import ModelReport
 from tlaverify.frontends.cli.traces import write_file, write_trace
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.report.answers.explored import explored_table
 from tlaverify.report.answers.table import model_rows
 from tlaverify.report.state_graph import dot_lines
@@ -81,6 +83,10 @@ def write_files(result: ExploredModel, flags: RunFlags, ledgers: Path, console: 
         console.text(f"the trace is in {flags.itf}" if traces else f"there is no trace for {flags.itf}")
     if flags.graph is not None and exploration.checker is not None:
         extent = exploration.coverage.extent
-        lines = dot_lines(exploration.checker.labelled_graph(), f"{extent} of {result.name}")
+        try:
+            graph = exploration.checker.labelled_graph()
+        except NotExplored as error:
+            raise UsageProblem(f"this model has no --graph: {error.reason}") from None
+        lines = dot_lines(graph, f"{extent} of {result.name}")
         write_file(flags.graph, "\n".join(lines) + "\n")
         console.text(f"the graph of {extent} is in {flags.graph}")

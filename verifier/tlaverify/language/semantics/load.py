@@ -254,10 +254,10 @@ class _Loader:
                 continue  # then none of its theorems counts as proved
             finally:
                 self.states.update(alone.states | self.states)
-            here = self.by_name()
-            for name, other in alone.by_name().items():
+            here, there = self.by_name(), alone.by_name()
+            for name, other in there.items():
                 used = here.get(name, other)
-                if used.source.text != other.source.text and not _stands_for(used, other, module):
+                if used.source.text != other.source.text and not stands_for(used, other, there.values()):
                     note = f"the theorems of {module.name} are checked with the second one"
                     raise _two_modules(name, used.place, other.place, note)
 
@@ -405,13 +405,13 @@ class _Loader:
         return found | {info.name: info}
 
 
-def _stands_for(copy: ModuleInfo, original: ModuleInfo, user: ModuleInfo) -> bool:
-    """Whether what ``user`` proves with a library module is also true with the project's copy of it."""
+def stands_for(copy: ModuleInfo, original: ModuleInfo, users: Iterable[ModuleInfo]) -> bool:
+    """Whether what ``users`` prove with a library module is also true with the project's copy of it."""
     if not original.library or any(differences([(original, copy)])):
         return False
     # ``differences`` compares only definitions, but a theorem's name can be a formula, too.
     facts = {name for name, entry in original.exports.items() if not isinstance(entry, Defined)}
-    return facts.isdisjoint(re.findall(r"\w+", user.source.text))
+    return all(user.library or facts.isdisjoint(re.findall(r"\w+", user.source.text)) for user in users)
 
 
 def _two_modules(name: str, first: Place | None, second: Place | None, note: str) -> DiagnosticError:

@@ -213,7 +213,10 @@ class ModelChecker:
                 return not_checked(coverage, self.error)
             return Finding(Status.NOT_CHECKED, coverage, reason=f"{lacking} in {coverage.states} states")
         if check.kind is CheckKind.POSSIBLE:
-            return Finding(Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states")
+            within = f" within {', '.join(coverage.constraints)}" if coverage.constraints else ""
+            return Finding(
+                Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states{within}"
+            )
         self.model.instance.run.statistics = self._graph.statistics
         plain = not (self._graph.fingerprint or self._traversal.action_constraints)
         try:
@@ -460,6 +463,8 @@ class ModelChecker:
 
     def labelled_graph(self) -> LabelledGraph:
         """The known states, and the steps between them.  Raises NotExplored."""
+        if self.reads_run and self.model.instance.run.is_observed:
+            raise NotExplored("the steps may depend on registers or statistics, which have changed since")
 
         def allows(key: int, after: int) -> bool:
             return all(holds(key, after) for _, holds in self._traversal.action_constraints)

@@ -136,12 +136,15 @@ class ExploredGraph:
     def statistics(self) -> dict[Value, Value]:
         """``TLCGet("stats")``.  The state being expanded is still in ``queue``, but does not count."""
         is_expanding = bool(self.queue and self.is_started)
-        return {
+        of_search: dict[Value, Value] = {
             "queue": len(self.queue) - is_expanding,
             "distinct": len(self.parents),
+            "diameter": max(1, self.depth()),
+        }
+        return {
+            **({} if self.walks else of_search),
             "initial": len(self.roots),
             "generated": len(self.roots) + self.taken.total(),
-            "diameter": max(1, self.depth()),
             "duration": 0,
             "worker": 0,
             "traces": self.walks,

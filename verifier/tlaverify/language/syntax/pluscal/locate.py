@@ -18,9 +18,8 @@ _HEAD: Final = re.compile(
 """What follows the word in an algorithm, but hardly in a sentence about one."""
 _BEGIN: Final = re.compile(r"^(?:[^\w\n]*|.*\*\)[ \t]*\\\*+ *)BEGIN +TRANSLATION", re.MULTILINE)
 _END: Final = re.compile(r"^[^\w\n]*END +TRANSLATION", re.MULTILINE)
-_LOOSE_BEGIN: Final = re.compile(r"BEGIN +TRANSLATION(?=.*END +TRANSLATION)", re.DOTALL)
-_LOOSE_END: Final = re.compile(r"END +TRANSLATION")
-"""The official translator accepts the markers anywhere in a line."""
+_MARKER: Final = re.compile(r"(BEGIN|END) +TRANSLATION")
+_TRANSLATED: Final = re.compile(r"^vars *(?:==|≜).*^Init *(?:==|≜)", re.MULTILINE | re.DOTALL)
 _OPTIONS: Final = re.compile(r"\bPlusCal\s+options\s*\(([^)]*)\)")
 _OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
@@ -78,12 +77,9 @@ def locate(text: str, lines: Span | None = None) -> Located | None:
     word = next(iter(certain or likely or mentions), None)
     if word is None:
         return None
-    begin = _BEGIN.search(text, word.end()) or _BEGIN.search(text)
-    if likely and not begin:
-        begin = _LOOSE_BEGIN.search(text, _comment_end(text, word.start()))
+    begin, end = _markers(text)
     if not certain and not begin:
         return None
-    end = begin and (_END.search(text, begin.end()) or _LOOSE_END.search(text, begin.end()))
 
     def position(offset: int) -> tuple[int, int]:
         return text.count("\n", 0, offset) + 1, offset - text.rfind("\n", 0, offset) - 1
@@ -97,6 +93,17 @@ def locate(text: str, lines: Span | None = None) -> Located | None:
         end=position(end.end())[0] if end else 0,
         comment_end=position(_comment_end(text, word.start())),
     )
+
+
+def _markers(text: str) -> tuple[re.Match[str] | None, re.Match[str] | None]:
+    """The official translator accepts them anywhere in a line.  We do so only around a translation."""
+    for first, second in pairwise(_MARKER.finditer(text)):
+        if (first[1], second[1]) == ("BEGIN", "END") and _TRANSLATED.search(
+            text, first.end(), second.start()
+        ):
+            return first, second
+    begin = _BEGIN.search(text)
+    return begin, begin and _END.search(text, begin.end())
 
 
 def _in_line_comment(text: str, offset: int) -> bool:
@@ -135,10 +142,9 @@ def _read_options(text: str, fair: bool) -> PlusCalOptions:
 
 def algorithm_of(node: ast.Module, source: Source) -> Located | None:
     """The algorithm whose translation belongs in this module.  It may stand outside the module."""
-    located = locate(source.text)
-    if located is None or node.span.line <= (located.begin or located.span.line) <= node.span.end_line:
-        return located
-    return locate(source.text, node.span)
+    located = locate(source.text, node.span) or locate(source.text)
+    is_inside = located and node.span.line <= (located.begin or located.span.line) <= node.span.end_line
+    return located if is_inside else None
 
 
 def only_quotes(node: ast.Module) -> bool:

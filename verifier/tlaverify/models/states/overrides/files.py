@@ -13,7 +13,7 @@ from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
 _DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
-"""A specification may write only such files, so that it cannot replace a module or a script."""
+"""A specification may write only such files, so that it cannot replace a module or the settings."""
 
 
 class DataError(Unlisted):
@@ -67,12 +67,17 @@ class DataFiles:
         first = candidates[self.bases[0] / name]
         if self._inside_allowed(first) is None:  # another base must not stand in for the file that TLC reads
             raise DataError(f"{name} is outside the project", "name its folder with --data")
+        existing: dict[str, Path] = {}
         for path, file in candidates.items():
             if self._inside_allowed(file) is not None:
                 self.states[path] = state_of(path)
                 if os.path.lexists(file):
-                    return file
-        return first
+                    digest = self.states[path].partition(" ")[0]
+                    existing.setdefault(digest, file)
+        if len(existing) > 1:  # which one TLC reads depends on where it is started
+            files = " or ".join(map(str, existing.values()))
+            raise DataError(f"{name} may be {files}, which differ", "give an absolute path, or rename one")
+        return next(iter(existing.values()), first)
 
     def _inside_allowed(self, file: Path) -> Path | None:
         """The shortest path to the file from an allowed folder."""

@@ -47,6 +47,8 @@ def _set_constant(old: Configuration, entry: str, module: ModuleInfo) -> Configu
     (name,) = new.lines
     if name not in old.lines or "!" not in name:
         _require_name(name.rpartition("!")[2], module, f"cannot set {name}")
+    if any(variable.name == name for variable in module.variables):
+        raise DiagnosticError([Diagnostic("usage", f"cannot set {name}: it is a variable")])
     return replace(
         old,
         values={**{n: v for n, v in old.values.items() if n != name}, **new.values},

@@ -104,7 +104,8 @@ def instance_of(
     instance.run.config = {"mode": "bfs", "deadlock": deadlock, "worker": 1}
     folders = [Path(module.path).parent, Path(place.path).parent, project_folder(Path(module.path))]
     environment = {**os.environ, **configuration.environment}
-    instance.run.files = DataFiles(folders, [*folders, *configuration.data_folders], environment)
+    allowed = [*folders, *configuration.data_folders]
+    instance.run.files = DataFiles([*folders, Path.cwd()], allowed, environment)
     return instance
 
 
