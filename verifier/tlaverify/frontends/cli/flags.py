@@ -159,7 +159,7 @@ class ModelFlags:
     ] = None
     data: Annotated[
         list[Path] | None,
-        typer.Option(metavar="DIR", help="Let the specification read files here; may be repeated."),
+        typer.Option(metavar="DIR", help="Let the model read and write data here; may be repeated."),
     ] = None
 
     def record(self) -> ModelRecord:

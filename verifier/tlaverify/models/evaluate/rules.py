@@ -140,6 +140,8 @@ def _numbers(name: str, compute: Callable[[int, int], int | None]) -> Rule:
             found = compute(a, b)
             if found is not None:
                 return found
+            if name == "^" and b > 0:
+                return Undefined(f"{a} ^ {b} is too large to compute")
         elif (beyond := symbolic.compute(name, a, b)) is not None:
             return beyond
         return Undefined(f"TLA+ does not say what {to_text(a)} {name} {to_text(b)} is")
