@@ -227,7 +227,7 @@ def test_a_typo_is_marked(file, old, new, marked, hint, enter):
     assert hint in error.hints[0]
 
 
-@pytest.mark.parametrize("command", ["check", "ledger check"])
+@pytest.mark.parametrize("command", ["check -x", "ledger check"])
 def test_sigterm_prints_what_is_known(command, enter, installed):
     enter("15")
     # The first model now gives a warning, which shows that it is finished.
