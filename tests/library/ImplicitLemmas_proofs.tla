@@ -353,4 +353,34 @@ LEMMA GreatestFinite_proof ==
   <2> HIDE DEF P
   <2> QED BY <1>1, <1>2, FS_Induction
 <1> QED BY <1>3
+
+LEMMA SomeFunction_proof ==
+  ASSUME NEW S, NEW T
+  PROVE  S = {} \/ T # {} => \E f : f \in [S -> T]
+<1> HAVE S = {} \/ T # {}
+<1>1. PICK e : S = {} \/ e \in T OBVIOUS
+<1> WITNESS [x \in S |-> e]
+<1> QED BY <1>1
+
+LEMMA SequencesOfLength_proof ==
+  ASSUME NEW n, NEW S
+  PROVE  n \in Nat => \A s : s \in [1 .. n -> S] <=> s \in Seq(S) /\ Len(s) = n
+<1> HAVE n \in Nat
+<1> TAKE s
+<1>1. ASSUME s \in [1 .. n -> S] PROVE s \in Seq(S) /\ Len(s) = n
+  <2>1. s = [i \in 1 .. n |-> s[i]] BY <1>1
+  <2> QED BY <1>1, <2>1
+<1>2. ASSUME s \in Seq(S), Len(s) = n PROVE s \in [1 .. n -> S] BY <1>2
+<1> QED BY <1>1, <1>2
+
+LEMMA SequencesOfLengths_proof ==
+  ASSUME NEW K, NEW S
+  PROVE  K \subseteq Nat => \A s : s \in UNION {[1 .. n -> S] : n \in K} <=> s \in Seq(S) /\ Len(s) \in K
+<1> HAVE K \subseteq Nat
+<1> TAKE s
+<1> DEFINE F(n) == [1 .. n -> S]
+<1>1. ASSUME NEW n \in Nat PROVE s \in F(n) <=> s \in Seq(S) /\ Len(s) = n BY SequencesOfLength_proof
+<1> SUFFICES s \in UNION {F(n) : n \in K} <=> s \in Seq(S) /\ Len(s) \in K OBVIOUS
+<1> HIDE DEF F
+<1> QED BY <1>1
 =============================================================================

@@ -335,4 +335,19 @@ LEMMA SeqDef_proof == \A S : Seq(S) = UNION {[1 .. n -> S] : n \in Nat}
 <1>2. ASSUME NEW n \in Nat, NEW s \in [1 .. n -> S] PROVE s \in Seq(S) OBVIOUS
 <1> QED BY <1>1, <1>2
 
+
+THEOREM SubSeqFull_proof ==
+  ASSUME NEW S, NEW seq \in Seq(S)
+  PROVE  SubSeq(seq, 1, Len(seq)) = seq
+  OBVIOUS
+
+THEOREM SubSeqRecursiveFirst_proof ==
+  ASSUME NEW S, NEW seq \in Seq(S), NEW m \in 1 .. Len(seq), NEW n \in m .. Len(seq)
+  PROVE  SubSeq(seq, m, n) = <<seq[m]>> \o SubSeq(seq, m + 1, n)
+  OBVIOUS
+
+THEOREM SubSeqRecursiveSecond_proof ==
+  ASSUME NEW S, NEW seq \in Seq(S), NEW m \in 1 .. Len(seq), NEW n \in m .. Len(seq)
+  PROVE  SubSeq(seq, m, n) = SubSeq(seq, m, n - 1) \o <<seq[n]>>
+  OBVIOUS
 ========================================

@@ -88,6 +88,7 @@ def cardinality_facts(
             yield lemmas.instance("AllEqual", s)
         if 2 in few and s in measured:
             yield lemmas.instance("SizeTwo", s)
+    yield from _sizes_by_equations(known, chosen, lemmas)
     compared = chosen[:_MAX_COMPARED]
     for a, b in permutations(compared, 2):
         if _may_be_part(a, b):
@@ -101,10 +102,23 @@ def cardinality_facts(
             wholes = [whole for whole in compared if _may_be_part(s, whole)]
             yield from (lemmas.instance("OverlappingSubsets", *s.args, whole) for whole in wholes)
     yield from islice(_changed_filters(measured, statements, lemmas), _MAX_CHANGE_FACTS)
+    if isinstance(goal, Apply) and goal.op == _FINITE:  # two finite sets may cover it
+        finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
+        for a, b in islice(combinations(finite, 2), _MAX_SUPERSETS):
+            yield lemmas.instance("SizeOfUnion", a, b)
+            yield lemmas.instance("SizeOfSubset", goal.args[0], builtin("\\cup", a, b))
     supersets = dict.fromkeys(t for h in hypotheses for t in _supersets(h) if t not in compared)
     for whole in islice(supersets, _MAX_SUPERSETS):
         yield from _size_by_form(whole, lemmas)
         yield from (lemmas.instance("SizeOfSubset", s, whole) for s in compared if s in measured)
+
+
+def _sizes_by_equations(known: Sequence[Term], sets: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
+    """The size of S from ``S = 1..n`` and the like.  The encoder may give the two sides different names."""
+    for h in known:
+        if is_builtin(h, "=") and h.args[0] in sets:
+            equation = rules.symmetric(rules.assume(h))
+            yield from (rules.rewrite(fact, [equation]) for fact in _size(h.args[1], lemmas))
 
 
 def _supersets(term: Term) -> Iterator[Term]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from itertools import count, islice
 from typing import Final
 
@@ -23,11 +24,14 @@ from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
 from tlaverify.kernel.work import OutOfWork, at_most
+from tlaverify.obligations.congruence import with_congruences
 from tlaverify.obligations.prepare import MAX_STEPS, Prepared, prepare
+from tlaverify.obligations.temporal.fairness import reduce_fairness
+from tlaverify.obligations.temporal.leaf import decide_temporal
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "33"
+VERSION: Final = "34"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
@@ -37,6 +41,8 @@ class _Strategy:
     splitting: Splitting = Splitting()
     uninterpreted: bool = False
     numeric: bool = False
+    reduced: bool = False
+    lemmas: bool = True
 
 
 _DEF: Final = FormOptions(typed=True, relations=True)
@@ -59,6 +65,8 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
     "numeric": _Strategy(_DEF, numeric=True),
+    "typed-reduced": _Strategy(_DEF, reduced=True),
+    "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
 }
 
 STRATEGIES: Final[tuple[str, ...]] = tuple(_STRATEGIES)
@@ -81,6 +89,11 @@ def encode(
     it does not have.  Raises KeyError if ``strategy`` is not one of STRATEGIES.
     """
     name, parts = f"{strategy}/{VERSION}", count()
+    if not _STRATEGIES[strategy].lemmas and any(h.is_lemma for h in obligation.hypotheses):
+        bare = replace(obligation, hypotheses=tuple(h for h in obligation.hypotheses if not h.is_lemma))
+        return exact_queries(obligation, [query.text for query in encode(bare, "typed-sizes")], name)
+    if _STRATEGIES[strategy].reduced and (reduced := _reduced_texts(obligation)):
+        return exact_queries(obligation, reduced, name)
     texts = _texts(
         obligation,
         strategy,
@@ -88,6 +101,18 @@ def encode(
         lambda text: on_query(Query(obligation, text, name, next(parts), parts=0)),
     )
     return exact_queries(obligation, [t for group in texts for t in group], name)
+
+
+def _reduced_texts(obligation: Obligation) -> list[str]:
+    """The queries of other obligations that together imply this one; empty if no reduction applies."""
+    with _encoding():
+        with at_most(MAX_STEPS, "write out the actions of the instance"):
+            main, *conditions = reduce_fairness(with_congruences(obligation))
+        if main is obligation:
+            return []
+        certificates = decide_temporal(main) if conditions else None
+    queries = certificates if isinstance(certificates, tuple) else encode(main, "typed-def")
+    return [query.text for query in (*queries, *(q for c in conditions for q in encode(c, "typed-def")))]
 
 
 def encode_named(obligation: Obligation, strategy: str) -> tuple[tuple[Query, ...], ...]:

@@ -1,6 +1,6 @@
 """Instances of the theorems in the library module ImplicitLemmas, which a proof need not cite.
 
-The searches in ``cardinality``, ``extrema`` and ``powers`` choose the instances.  The kernel's rules make
+The searches in ``cardinality``, ``extrema`` and others choose the instances.  The kernel's rules make
 them, so a wrong choice gives a useless fact, never a false one.
 """
 

@@ -98,7 +98,9 @@ def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
         for h, stages in lemmas if sought else ():
             for values in _matching_values(stages, sought):
                 partial = instance(h, values)
-                for made in map(rules.compute, (partial, *_completed(partial, hypotheses))):
+                # Computing may remove the very terms that matched the goal.
+                plain = (partial, *_completed(partial, hypotheses))
+                for made in (*map(rules.compute, plain), *plain):
                     if made.term not in found and made.term not in hypotheses:
                         found[made.term] = made
                         goals.extend(_premises(made.term))
@@ -159,7 +161,7 @@ def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     if not stages:
         return []
     every = stages[-1][0]
-    parts = [p for p in _conditions(h.term) if not p.free.isdisjoint(every)]
+    parts = [p for p in conditions(h.term) if not p.free.isdisjoint(every)]
     parts.sort(key=lambda p: -len(p.free & every))
     variables = every & frozenset[Symbol]().union(*(p.free for p in parts))
     found = (
@@ -168,7 +170,7 @@ def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     return [instance(h, values) for values in islice(found, MAX_INSTANCES)]
 
 
-def _conditions(h: Term) -> Iterator[Term]:
+def conditions(h: Term) -> Iterator[Term]:
     """The conjuncts of the premises between the outer quantifiers, and the domains of these quantifiers."""
     while True:
         if is_builtin(h, "=>"):
@@ -182,10 +184,11 @@ def _conditions(h: Term) -> Iterator[Term]:
 
 
 def _matching_values(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_Values]:
-    """The values for which a conclusion, or one of its conjuncts, equals one of the terms ``sought``."""
+    """The values for which a conclusion, or a conjunct or side of it, equals a term in ``sought``."""
     out: list[_Values] = []
     for variables, conclusion in stages:
-        for part in dict.fromkeys((conclusion, *conjuncts(conclusion))):
+        sides = conclusion.args if is_builtin(conclusion, "<=>") else ()
+        for part in dict.fromkeys((conclusion, *conjuncts(conclusion), *sides)):
             for goal in sought:
                 values = match(part, goal, variables, {})
                 if values and values not in out:

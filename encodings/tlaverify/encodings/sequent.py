@@ -14,6 +14,7 @@ from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved, without_preserved
+from tlaverify.encodings.function_sets import function_set_facts
 from tlaverify.encodings.horizon import within_horizon
 from tlaverify.encodings.instances import instances
 from tlaverify.encodings.lemmas import Lemmas
@@ -146,7 +147,11 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     """
     _open_memberships(state)
     _discharge(state)
-    goal = _rewrite(state, unknown_conjuncts(goal, state.known))
+    goal = unknown_conjuncts(goal, state.known)
+    as_written, goal = goal, _rewrite(state, goal)
+    if goal != as_written:  # a lemma may conclude only the goal as it was written
+        for fact in lemma_instances(state.hypotheses, as_written):
+            state.add(fact)
     goal = _introduce(state, goal)
     for fact in lemma_instances(state.hypotheses, goal):
         state.add(fact)
@@ -159,7 +164,7 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
         state.assume(axiom)
     lemmas = Lemmas()
     extrema = list(extremum_facts(known, goal, lemmas))
-    facts = [*extrema, *power_facts(known, goal, lemmas)]
+    facts = [*extrema, *power_facts(known, goal, lemmas), *function_set_facts(known, goal, lemmas)]
     if how.sizes:
         facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *extrema)])
     for fact in facts:
@@ -204,6 +209,8 @@ def _open_memberships(state: Branch) -> None:
             state.drop(h)
         for h in given:
             parts = rules.membership(rules.assume(h))
+            if is_builtin(h, "\\in") and is_builtin(h.args[1], "{}") and len(h.args[1].args) == 1:
+                parts = (rules.cases(rules.assume(h))[0],)  # an equation, which can rewrite
             changed = changed or bool(parts)
             for part in [p.term for p in parts] or [h]:
                 state.assume_part(part)

@@ -26,6 +26,7 @@ class Emitter:
     """After an error: why the present context may not be the one that the text describes.  Else empty."""
     _used: set[str] = field(default_factory=set)
     _symbols: dict[Term, frozenset[Symbol]] = field(default_factory=dict)
+    _levels: dict[int, tuple[Term, Level]] = field(default_factory=dict)
 
     def emit(
         self,
@@ -74,7 +75,7 @@ class Emitter:
                 backends=context.backends,
                 omitted=omitted,
                 rests_on=tuple(dict.fromkeys((*context.rests_on(), *rests))),
-                level=_level((goal, *(h.statement for h in hypotheses)), definitions),
+                level=self._level((goal, *(h.statement for h in hypotheses)), definitions),
                 names=NamesAt(context.scope),
             )
         )
@@ -130,12 +131,10 @@ class Emitter:
         cause = error.diagnostics[0].message if error.diagnostics else "it depends on what could not be read"
         return f"not checked: {cause}"
 
-
-def _level(statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, Definition]) -> Level:
-    """The highest level of the statements."""
-    level = Level.CONSTANT
-    for term in terms_of(statements):
-        level = max(level, level_of(term, definitions))
-        if level is Level.TEMPORAL:
-            break
-    return level
+    def _level(self, statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, Definition]) -> Level:
+        """The highest level of the statements.  The steps of a proof share most of them."""
+        terms = list(terms_of(statements))
+        for term in terms:
+            if id(term) not in self._levels:
+                self._levels[id(term)] = term, level_of(term, definitions)
+        return max(self._levels[id(term)][1] for term in terms)

@@ -33,13 +33,15 @@ from tlaverify.kernel.term import (
 _MAX_DISJUNCTS = 64  # the largest number of disjuncts; beyond that, the quantifier stays
 
 
-def eliminate(variables: Sequence[Symbol], body: Term) -> Term:
+def eliminate(variables: Sequence[Symbol], body: Term, *, guess: bool = False) -> Term:
     """A formula equivalent to ``\\E variables : body`` (unbounded), with as few quantifiers as possible.
 
     ``\\E u, v : u = x + 1 /\\ (P(u) \\/ v \\in S)`` becomes ``P(x + 1) \\/ \\E v : v \\in S``.
     The variables are fresh.
+
+    guess  whether ``\\E v : P(v)`` may become ``P(e) \\/ \\E v : P(v)``, for a likely witness e.
     """
-    out = _Elimination().exists(frozenset(variables), [body])
+    out = _Elimination(guess).exists(frozenset(variables), [body])
     # a quantified formula is Boolean, but the result of the elimination need not be: \E v : v = x /\ v
     return out if is_formula(out) else builtin("/\\", builtin("TRUE"), out)
 
@@ -50,12 +52,13 @@ def eliminate_all(term: Term) -> Term:
     out = map_children(term, eliminate_all)
     if isinstance(out, Bind) and out.binder is Binder.EXISTS and all(b.domain is None for b in out.bounds):
         bounds, body = open_bind(out)
-        return eliminate([b.symbol for b in bounds], body)
+        return eliminate([b.symbol for b in bounds], body, guess=True)
     return out
 
 
 class _Elimination:
-    def __init__(self) -> None:
+    def __init__(self, guess: bool) -> None:
+        self._guess = guess
         self._made = 1
 
     def exists(self, variables: frozenset[Symbol], parts: list[Term]) -> Term:
@@ -93,11 +96,25 @@ class _Elimination:
                     return self._into(variables, c, rest)
         body = conjunction(inside)
         symbols = sorted((s for s in free_variables(body) if s in variables), key=lambda s: s.name)
-        return bind(Binder.EXISTS, (Bound(s, None) for s in symbols), body)
+        out = bind(Binder.EXISTS, (Bound(s, None) for s in symbols), body)
+        if self._guess and (values := _likely_witnesses(variables, inside)):
+            return _disjunction([self.exists(variables.difference(values), [substitute(body, values)]), out])
+        return out
 
     def _into(self, variables: frozenset[Symbol], term: Bind, rest: list[Term]) -> Term:
         """``\\E v : (\\E i \\in S : P) /\\ Q`` as ``\\E i \\in S : \\E v : P /\\ Q``."""
         return map_body(term, lambda body: self.exists(variables, [body, *rest]))
+
+
+def _likely_witnesses(variables: frozenset[Symbol], conjuncts: list[Term]) -> dict[Symbol, Term]:
+    """The value e for v in ``F(v) = e``, if F renames values.  Such a mapping keeps most of them."""
+    values: dict[Symbol, Term] = {}
+    for left, right in (c.args for c in conjuncts if is_builtin(c, "=")):
+        pointwise = isinstance(left, Bind) and left.binder is Binder.FUNCTION
+        renames = pointwise or is_builtin(left, "IF") or is_builtin(left, "CASE")
+        if renames and len(own := variables & left.free) == 1 and variables.isdisjoint(right.free):
+            values.setdefault(next(iter(own)), right)
+    return values
 
 
 def _flatten(parts: list[Term]) -> list[Term] | None:

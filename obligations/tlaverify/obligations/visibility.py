@@ -73,7 +73,11 @@ def nameless_in_lets(module: ModuleInfo) -> frozenset[Symbol]:
 
 def definitions_named(scope: Scope, defs: Iterable[ast.OpApp]) -> frozenset[Symbol]:
     """The symbols that a DEF list names."""
-    return frozenset(s for d in defs for s in resolve_definition(d, scope))
+    named = frozenset(s for d in defs for s in resolve_definition(d, scope))
+    for symbol in named:
+        if (symbol.scope, symbol.name) == ("Functions", "Injection"):  # older libraries spell out IsInjective
+            return named | {s for s in symbols_of(scope.definitions[symbol].body) if s in scope.definitions}
+    return named
 
 
 def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:

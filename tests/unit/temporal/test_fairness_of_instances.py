@@ -66,11 +66,20 @@ def test_what_a_refinement_takes_for_the_fairness_of_the_instance(
 ) -> None:
     right, mistaken = run(proofs["Right"], Options(jobs=1)), run(proofs["Mistaken"], Options(jobs=1))
     assert all(result.proved for result in right.results)
-    *steps, last = mistaken.results
-    assert all(result.proved for result in steps)
-    assert isinstance(last.verdict, Unknown)
-    assert [a.solver for a in last.attempts] == ["ptl"], "it is told at once"
-    assert "(A!Step) is not the fairness that the instance asks for" in last.verdict.reason
+    assert all(result.proved for result in mistaken.results), "y' = 11 enables the substituted action"
     (term,) = mistaken_fairness(proofs["Mistaken"][-1])
     assert show(term).endswith("F_(y - 10)(A!Step)")
     assert mistaken_fairness(proofs["Incomplete"][0]) == (), "more is missing there"
+
+
+def test_a_mapping_that_disables_the_action_is_reported(tmp_path: Path) -> None:
+    (tmp_path / "Abs.tla").write_text(ABSTRACT.replace("FAIR", "WF"), encoding="utf-8")
+    (tmp_path / "Conc.tla").write_text(
+        CONCRETE.replace("FAIR", "WF").replace("y - 10", "2 * (y - 10)"), encoding="utf-8"
+    )
+    program = load_module(tmp_path / "Conc.tla")
+    (mistaken,) = (t for t in obligations_of(program.main, program) if t.name == "Mistaken")
+    (last,) = run(mistaken.obligations[-1:], Options(jobs=1)).results
+    assert isinstance(last.verdict, Unknown)
+    assert {a.name for a in last.attempts} == {"ptl", "reduced"}, "it is told at once"
+    assert "(A!Step) is not the fairness that the instance asks for" in last.verdict.reason

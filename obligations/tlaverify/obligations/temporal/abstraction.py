@@ -65,7 +65,7 @@ from tlaverify.obligations.ptl.formula import (
     next_,
     not_,
 )
-from tlaverify.obligations.temporal.enabled import TemporalFact, enabled_facts
+from tlaverify.obligations.temporal.enabled import MAX_ACTIONS, TemporalFact, enabled_facts
 from tlaverify.obligations.temporal.local import local_formula
 from tlaverify.obligations.temporal.normal import Normaliser
 from tlaverify.obligations.temporal.unprime import unprime
@@ -103,7 +103,10 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
             formula = always(formula)
         facts.append(TemporalFact(formula, hypothesis.necessitable, hypothesis.under <= Level.STATE))
     goal = abstractor.formula(obligation.goal)
-    rules = enabled_facts(abstractor.enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
+    enabled = {atom(name): action for name, action in abstractor.enabled.items()}
+    if "enabledaxioms" in obligation.backends:
+        enabled |= dict(list(abstractor.guarded.items())[: max(0, MAX_ACTIONS - len(enabled))])
+    rules = enabled_facts(enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
     formula = conj((*(f.formula for f in facts), *rules, not_(goal)))
     return Abstraction(formula, dict(abstractor.atoms), frozenset(abstractor.rigid), tuple(rules.values()))
 
@@ -113,12 +116,14 @@ class Abstractor:
 
     atoms    maps each atom to its formula; those in ``rigid`` never change.
     enabled  maps each atom ``ENABLED A`` to its action A.
+    guarded  maps the formula of each ``ENABLED (P /\\ A)`` to its whole action.
     """
 
     def __init__(self, definitions: Mapping[Symbol, Definition], visible: frozenset[Symbol]) -> None:
         self.atoms: dict[str, Term] = {}
         self.rigid: set[str] = set()
         self.enabled: dict[str, Term] = {}
+        self.guarded: dict[Formula, Term] = {}
         self._definitions = definitions
         self._expander = Expander(definitions, visible)
         self._normaliser = Normaliser()
@@ -200,6 +205,8 @@ class Abstractor:
             if enabled.op == "atom":
                 self.enabled.setdefault(enabled.name, action)
             out.append(enabled)
+            if now:
+                self.guarded.setdefault(conj(out), term.args[0])
         return conj(out)
 
     def _fair(self, name: str, subscript: Term, action: Term) -> Formula:

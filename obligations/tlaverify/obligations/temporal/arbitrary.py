@@ -14,10 +14,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from tlaverify.kernel import rules
 from tlaverify.kernel.binders import instantiate, open_bind
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Bind,
@@ -34,6 +36,8 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.temporal.distribute import distribute_modalities
+from tlaverify.obligations.temporal.local import local_formula
+from tlaverify.obligations.temporal.values import propose_constants
 
 _SCOPE = "arbitrary$"  # not a legal module name
 
@@ -76,6 +80,23 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
         hypotheses=(*obligation.hypotheses, *facts),
         declared=(*obligation.declared, *new),
     )
+
+
+def with_instances(obligation: Obligation, *, wide: bool) -> Obligation | None:
+    r"""Add instances of the universal facts for rigid values; None if there are none.
+
+    ``ASSUME NEW i \in S PROVE F(i)`` gives ``c \in S => F(c)``, which holds whenever the fact does.
+    """
+    facts = []
+    for hypothesis in obligation.hypotheses:
+        statement = hypothesis.statement
+        formula = statement if isinstance(statement, Term) else local_formula(statement)
+        if formula is None or not (bounds := rules.prefix(formula)[0]):
+            continue
+        for values in propose_constants(bounds, obligation, wide=wide):
+            if all(is_rigid(value) and not value.free for value in values):
+                facts.append(restate(hypothesis, rules.instantiate(rules.assume(formula), values).term))
+    return replace(obligation, hypotheses=(*obligation.hypotheses, *facts)) if facts else None
 
 
 def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:

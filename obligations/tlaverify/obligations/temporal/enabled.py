@@ -16,9 +16,9 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.ptl.certificate import certificate_query
 from tlaverify.obligations.ptl.decide import Closed, decide
-from tlaverify.obligations.ptl.formula import FALSE, TRUE, Formula, always, atom, conj, implies, not_
+from tlaverify.obligations.ptl.formula import FALSE, TRUE, Formula, always, conj, implies, not_
 
-_MAX_ACTIONS = 6  # with more actions, there are too many pairs to try
+MAX_ACTIONS = 6  # with more actions, there are too many pairs to try
 _MAX_TABLEAU_STEPS = 2_000
 
 
@@ -36,7 +36,7 @@ class TemporalFact:
 
 
 def enabled_facts(
-    enabled: Mapping[str, Term],
+    enabled: Mapping[Formula, Term],
     formula: Callable[[Term], Formula],
     facts: Sequence[TemporalFact],
     rigid: frozenset[str],
@@ -45,13 +45,12 @@ def enabled_facts(
 
     Each comes with a query.  It may be used only if that query is unsatisfiable.
 
-    enabled  maps each such atom to its action.
+    enabled  maps the formula of each ENABLED to its action.
     formula  translates an action to a propositional formula.
     """
-    if not enabled or len(enabled) > _MAX_ACTIONS:
+    if not enabled or len(enabled) > MAX_ACTIONS:
         return {}
-    known = list(enabled.items())  # translating an action adds the atoms of the ENABLEDs inside it
-    actions = [(atom(name), formula(action)) for name, action in known]
+    actions = [(holds, formula(action)) for holds, action in enabled.items()]
     now = [f.formula for f in facts if f.any_next]
     ever = [f.formula for f in facts if f.any_next and f.boxed]
     out: dict[Formula, str] = {}

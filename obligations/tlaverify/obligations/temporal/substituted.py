@@ -12,8 +12,9 @@ from dataclasses import replace
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Apply, Bind, Binder, Term, builtin, is_builtin
+from tlaverify.kernel.term import Term
 from tlaverify.obligations.expand import Expander
+from tlaverify.obligations.temporal.fairness import written_out_fairness
 from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 
 
@@ -37,31 +38,7 @@ def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
 
 def _as_written(term: Term, found: dict[Term, None]) -> Term:
     """Replace ``[]<>~E \\/ []<><<A>>_v`` by ``WF_v(A)``, if E is the expanded ENABLED of an instance."""
-    if is_builtin(term, "\\/") and len(term.args) == 2:
-        never, again = term.args
-        step = _under(again, "[]", "<>")
-        for name, outer, inner in (("WF_", "[]", "<>"), ("SF_", "<>", "[]")):
-            idle = _under(never, outer, inner)
-            if is_builtin(idle, "~") and is_builtin(step, "<<>>_") and _is_written_out(idle.args[0]):
-                condition = builtin(name, step.args[1], step.args[0])
-                found[condition] = None
-                return condition
+    if (fairness := written_out_fairness(term)) is not None:
+        found[fairness[1]] = None
+        return fairness[1]
     return map_children(term, lambda t: _as_written(t, found))
-
-
-def _under(term: Term, outer: str, inner: str) -> Apply:
-    """The F in ``outer inner F``; TRUE if the term has another form."""
-    if is_builtin(term, outer) and is_builtin(term.args[0], inner):
-        part = term.args[0].args[0]
-        if isinstance(part, Apply):
-            return part
-    return builtin("TRUE")
-
-
-def _is_written_out(term: Term) -> bool:
-    """Whether the term is an ENABLED that ``semantics.unfold`` expanded: a quantifier over next values."""
-    return (
-        isinstance(term, Bind)
-        and term.binder is Binder.EXISTS
-        and all("$next" in b.symbol.name for b in term.bounds)
-    )

@@ -180,6 +180,24 @@ LEMMA GreatestFinite ==
   PROVE  (\E x \in S : TRUE) /\ (\A x \in S : V(x) \in Int) /\ IsFiniteSet(S) =>
            \E x \in S : \A y \in S : V(y) <= V(x)
 
+(* Sets of functions. *)
+LEMMA SomeFunction ==
+  ASSUME NEW S, NEW T
+  PROVE  S = {} \/ T # {} => \E f : f \in [S -> T]
+
+LEMMA SequencesOfLength ==
+  ASSUME NEW n, NEW S
+  PROVE  n \in Nat => \A s : s \in [1 .. n -> S] <=> s \in Seq(S) /\ Len(s) = n
+
+LEMMA SequencesOfLengths ==
+  ASSUME NEW K, NEW S
+  PROVE  K \subseteq Nat => \A s : s \in UNION {[1 .. n -> S] : n \in K} <=> s \in Seq(S) /\ Len(s) \in K
+
+(* This lemma has no proof: it is the definition of \o, also for operands that are not sequences. *)
+LEMMA LengthOfConcatenation ==
+  ASSUME NEW s, NEW t
+  PROVE  Len(s) \in Nat /\ Len(t) \in Nat => Len(s \o t) = Len(s) + Len(t)
+
 (* Powers.  These lemmas have no proofs: they say what ^ means on integers. *)
 LEMMA PowerStep ==
   ASSUME NEW a, NEW n

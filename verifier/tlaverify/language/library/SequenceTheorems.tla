@@ -215,4 +215,17 @@ LEMMA TailInjectiveSeq ==
   ASSUME NEW S, NEW seq \in Seq(S), IsInjective(seq), seq # << >>
   PROVE  /\ IsInjective(Tail(seq))
          /\ Range(Tail(seq)) = Range(seq) \ {Head(seq)}
+
+(* Only TLAPS 1.4.5 has these three, so a module may state its own. *)
+THEOREM SubSeqFull ==
+  ASSUME NEW S, NEW seq \in Seq(S)
+  PROVE  SubSeq(seq, 1, Len(seq)) = seq
+
+THEOREM SubSeqRecursiveFirst ==
+  ASSUME NEW S, NEW seq \in Seq(S), NEW m \in 1 .. Len(seq), NEW n \in m .. Len(seq)
+  PROVE  SubSeq(seq, m, n) = <<seq[m]>> \o SubSeq(seq, m + 1, n)
+
+THEOREM SubSeqRecursiveSecond ==
+  ASSUME NEW S, NEW seq \in Seq(S), NEW m \in 1 .. Len(seq), NEW n \in m .. Len(seq)
+  PROVE  SubSeq(seq, m, n) = SubSeq(seq, m, n - 1) \o <<seq[n]>>
 =============================================================================

@@ -31,6 +31,8 @@ class LevelChecks:
     def __init__(self, scope: Scope) -> None:
         self._definitions = scope
         self.levels = Analysis(scope.operators.get)
+        self.theorem_goal: ast.Node | None = None
+        """Its outermost connective may join actions and temporal formulas, as an ASSUME/PROVE may."""
 
     def within(self, scope: Scope) -> None:
         """Use the definitions of ``scope``, which must be a later scope of the same module or proof."""
@@ -127,7 +129,7 @@ class LevelChecks:
     def check_temporal(self, op: str, args: Sequence[Term], node: ast.Expr, scope: Scope) -> None:
         if op in ("/\\", "\\/", "=>", "<=>"):
             levels = {self.levels.level(a) for a in args}
-            if Level.TEMPORAL in levels and Level.ACTION in levels:
+            if Level.TEMPORAL in levels and Level.ACTION in levels and node is not self.theorem_goal:
                 raise refuse("level", f"`{op}` joins a temporal formula and an action", scope, node.span)
         elif op in ("[]", "<>"):
             form = "[]_" if op == "[]" else "<<>>_"

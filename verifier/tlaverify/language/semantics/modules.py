@@ -53,6 +53,8 @@ _DEPENDS: Final = "it depends on what could not be read"
 
 Finder = Callable[[str, ast.Span, Scope], ModuleInfo]
 
+_OLD_THEOREMS = ("SubSeqFull", "SubSeqRecursiveFirst", "SubSeqRecursiveSecond")
+
 
 def elaborate_module(
     node: ast.Module,
@@ -245,7 +247,10 @@ class _Module:
         """Whether this module has its own meaning for a name that only newer versions of the library export.
 
         In December 2024, SequencesExt of the CommunityModules did not export the modules that it uses.
+        Likewise, only TLAPS 1.4.5 has three theorems about SubSeq.
         """
+        if isinstance(entry, FactEntry) and entry.library and key in _OLD_THEOREMS:
+            return any(isinstance(unit, ast.Theorem) and unit.name == key for unit in self.node.units)
         if self.scope.library or "SequencesExt" not in (info.name, *info.all_extends):
             return False
         origin = entry.definition.symbol.scope if isinstance(entry, Defined) else ""
@@ -339,6 +344,8 @@ class _Module:
         if unit.name is not None:
             self.elab.check_new(unit.name, scope, unit.span)
         before = scope
+        goal = unit.statement
+        self.elab.theorem_goal = goal.prove if isinstance(goal, ast.AssumeProve) else goal
         opened, inner = statements.statement(self.elab, unit.statement, scope.at(f"{scope.origin}!{ident}"))
         stated = statements.as_fact(opened)
         if not isinstance(stated, Sequent):

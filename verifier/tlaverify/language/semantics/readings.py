@@ -17,26 +17,40 @@ from tlaverify.language.syntax.walk import nodes
 def two_readings(program: Program) -> tuple[Diagnostic, ...]:
     """Warnings for the main module, in the order of the text."""
     source = program.main.source
-    found = [
-        (n.span, n.path[0].name, operand.path[0].name)
-        for n in nodes(program.main.node)
-        if isinstance(n, ast.OpApp) and isinstance(n.path[0], ast.Name) and len(n.path[0].args) == 1
-        for operand in n.path[0].args
-        if isinstance(operand, ast.OpApp)
-        and isinstance(operand.path[0], ast.Name)
-        and (n.path[0].name, operand.path[0].name) in BY_THE_BOOK
-    ]
-    return tuple(
-        Diagnostic(
-            "two-readings",
-            f"{prefix} a {infix} b is read as {prefix} (a {infix} b), as TLAPS does",
-            (Annotation(source.place(span)),),
-            severity="warning",
-            notes=(f"SANY and TLC read ({prefix} a) {infix} b",),
-            hints=("add parentheses",),
-        )
-        for span, prefix, infix in sorted(found, key=lambda f: (f[0].line, f[0].column))
-    )
+    found = []
+    for node in nodes(program.main.node):
+        if (outer := _operator(node)) and outer.args and (reading := _reading(outer)):
+            marks, (message, note) = (Annotation(source.place(node.span)),), reading
+            found.append(
+                Diagnostic(
+                    "two-readings",
+                    f"{message}, as TLAPS does",
+                    marks,
+                    "warning",
+                    notes=(note,),
+                    hints=("add parentheses",),
+                )
+            )
+    return tuple(sorted(found, key=lambda d: (d.annotations[0].place.line, d.annotations[0].place.column)))
+
+
+def _operator(node: ast.Node) -> ast.Name | None:
+    return node.path[0] if isinstance(node, ast.OpApp) and isinstance(node.path[0], ast.Name) else None
+
+
+def _reading(outer: ast.Name) -> tuple[str, str] | None:
+    """How we and SANY read the operator with an operand that has no parentheses; None if both agree."""
+    inner = _operator(outer.args[-1 if outer.name == "=>" else 0])
+    if inner is None:
+        return None
+    a, b = outer.name, inner.name
+    if (a, b) in BY_THE_BOOK:
+        return f"{a} a {b} b is read as {a} (a {b} b)", f"SANY and TLC read ({a} a) {b} b"
+    if a == b == "=>":
+        return "a => b => c is read as a => (b => c)", "SANY and TLC reject it"
+    if {a, b} == {"/\\", "\\/"}:
+        return f"a {b} b {a} c is read as (a {b} b) {a} c", "SANY and TLC reject it"
+    return None
 
 
 def guessed_values(program: Program) -> tuple[Diagnostic, ...]:

@@ -9,8 +9,10 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.sequent import Place, Sequent
+from tlaverify.kernel.term import Level, is_builtin_of
 from tlaverify.language.semantics.clashes import TWO_MEANINGS
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.operands import Binding, binds
 from tlaverify.language.semantics.program import ModuleInfo, Program
@@ -45,7 +47,19 @@ def tolerated_text(program: Program) -> Iterator[Diagnostic]:
             finder = _Hiding(scope)
             finder.visit(unit, {})
             yield from finder.warnings
+        yield from _mixed_levels(module)
     yield from _theorems_after_the_end(program.main)
+
+
+def _mixed_levels(module: ModuleInfo) -> Iterator[Diagnostic]:
+    for theorem in module.theorems:
+        goal = theorem.opened.goal if isinstance(theorem.opened, Sequent) else theorem.opened
+        if not is_builtin_of(goal, ("/\\", "\\/", "=>", "<=>")):
+            continue
+        if {Level.ACTION, Level.TEMPORAL} <= {level_of(part, module.definitions) for part in goal.args}:
+            message = f"`{goal.op.name}` joins a temporal formula and an action"
+            marks = (Annotation(module.source.place(theorem.node.statement.span)),)
+            yield Diagnostic("level", message, marks, "warning", notes=_SANY)
 
 
 def _theorems_after_the_end(module: ModuleInfo) -> Iterator[Diagnostic]:
@@ -86,6 +100,8 @@ class _Hiding:
     def visit(self, node: ast.Node, bound: _Bound) -> _Bound:
         """Search the node.  Returns the names that are bound for the nodes after it."""
         match node:
+            case ast.OpApp(path=(ast.Name(args=args),)):  # most nodes: this case only saves time
+                self._in_order(args, bound)
             case ast.OpApp():
                 self._in_order(children(node), bound)
             case ast.Module():

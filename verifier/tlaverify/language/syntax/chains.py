@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Final, NoReturn
 
 from tree_sitter import Node
@@ -72,6 +73,9 @@ class Chains(Reader):
                 self._check_labels(elements)
             return nest(elements)
         except Conflict as conflict:
+            if _is_in_theorem(node) and not any(isinstance(e, OpenConstruct) and e.label for e in elements):
+                with suppress(Conflict):
+                    return nest(elements, like_tlapm=True)  # ``semantics.readings`` warns of it
             self._fail_conflict(conflict)
 
     def _check_labels(self, elements: list[Element]) -> None:
@@ -236,6 +240,10 @@ class Chains(Reader):
             tuple(self.span(name) for name in names),
             span=span,
         )
+
+
+def _is_in_theorem(node: Node) -> bool:
+    return node.type == "theorem" or (node.parent is not None and _is_in_theorem(node.parent))
 
 
 def _depth(elements: list[Element]) -> int:

@@ -73,11 +73,13 @@ def join(first: Span, last: Span) -> Span:
     return Span(first.line, first.column, last.end_line, last.end_column)
 
 
-def nest(chain: Chain) -> Expr:
+def nest(chain: Chain, *, like_tlapm: bool = False) -> Expr:
     """Build the expression of a chain.
 
     The order of operands and operators must be as in the grammar (operands between infix operators, and so
     on).  Raises Conflict.
+
+    like_tlapm  whether ``=>`` groups to the right, and a mix of conjunctions and disjunctions to the left.
     """
     last = len(chain)
     operand: Expr | None = None
@@ -85,18 +87,18 @@ def nest(chain: Chain) -> Expr:
         element = chain[index]
         if isinstance(element, OpenConstruct):
             segment = list(chain[index + 1 : last])
-            body = _nest_closed(segment if operand is None else [*segment, operand])
+            body = _nest_closed(segment if operand is None else [*segment, operand], like_tlapm)
             operand = element.build(body)
             last = index
     segment = list(chain[:last])
-    return _nest_closed(segment if operand is None else [*segment, operand])
+    return _nest_closed(segment if operand is None else [*segment, operand], like_tlapm)
 
 
 #: The pending operators below the current operand: prefix operators, and infix ones with their left operand.
 _Pending = list[tuple[ChainOperator, Expr | None]]
 
 
-def _nest_closed(chain: Sequence[Element]) -> Expr:
+def _nest_closed(chain: Sequence[Element], like_tlapm: bool) -> Expr:
     pending: _Pending = []
     operand: Expr | None = None
     for element in chain:
@@ -107,7 +109,7 @@ def _nest_closed(chain: Sequence[Element]) -> Expr:
                 pending.append((element, None))
                 continue
             assert operand is not None
-            operand = _reduce(pending, operand, element)
+            operand = _reduce(pending, operand, element, like_tlapm)
             if operator.fix is Fix.INFIX:
                 pending.append((element, operand))
                 operand = None
@@ -136,7 +138,7 @@ def _check_minus(pending: _Pending, symbol: ChainOperator) -> None:
         raise Conflict(pending[-1][0], symbol)
 
 
-def _reduce(pending: _Pending, operand: Expr, right: ChainOperator) -> Expr:
+def _reduce(pending: _Pending, operand: Expr, right: ChainOperator, like_tlapm: bool = False) -> Expr:
     """Apply the pending operators that bind the operand more tightly than the operator to its right."""
     while pending:
         left = pending[-1][0]
@@ -147,6 +149,10 @@ def _reduce(pending: _Pending, operand: Expr, right: ChainOperator) -> Expr:
         ):
             operand = _close(pending, operand)
         elif left.operator.high < right.operator.low:
+            break
+        elif like_tlapm and {left.operator.name, right.operator.name} == {"/\\", "\\/"}:
+            operand = _close(pending, operand)
+        elif like_tlapm and left.operator.name == right.operator.name == "=>":
             break
         else:
             raise Conflict(left, right)

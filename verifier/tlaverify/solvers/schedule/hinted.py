@@ -31,6 +31,8 @@ HINT: Final = "hint"
 _ENCODING: Final = "typed-def"
 _HINT_BUDGET_S: Final = 0.1
 """Nominal seconds for a query with a hint."""
+_SHARED_BUDGET_S: Final = 0.01
+"""Nominal seconds for a whole query in a shared context: about as long as it takes to make a new context."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +85,15 @@ class Hinting:
             return found
         return self._prove_and_learn(step) if learn or hints.worth_learning(self._obligation) else None
 
+    def prove_in_shared_context(
+        self, step: Pass, queries: Callable[[], Sequence[Query]]
+    ) -> HintedProof | None:
+        """Try the pass's own queries with a tiny budget.  Most take less time than a new context does."""
+        if step is not self._step or self._tools.plan.trial:
+            return None
+        seconds = min(step.budget / 10, _SHARED_BUDGET_S)
+        return self._conclude_proof(step, made, seconds, 0.0, hinted=False) if (made := queries()) else None
+
     def late_pass(self, step: Pass) -> Pass | None:
         """The pass that the hints name, if ``step`` is the first pass that takes hints."""
         if step is not self._step or self._tools.plan.learn:
@@ -133,7 +144,12 @@ class Hinting:
             return None
         seconds = time.process_time() - started
         queries = [query for sequent in sequents for query in sequent]
-        found = self._conclude_proof(step, queries, step.budget, seconds, core=True)
+        alike = (
+            p
+            for p in self._tools.plan.portfolio.passes
+            if (p.encoding, p.options) == (step.encoding, step.options)
+        )
+        found = self._conclude_proof(step, queries, max(p.budget for p in alike), seconds, core=True)
         if found is None:
             return None
         cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
@@ -147,7 +163,13 @@ class Hinting:
         return found
 
     def _conclude_proof(
-        self, step: Pass, queries: Sequence[Query], seconds: float, encode_seconds: float, core: bool = False
+        self,
+        step: Pass,
+        queries: Sequence[Query],
+        seconds: float,
+        encode_seconds: float,
+        core: bool = False,
+        hinted: bool = True,
     ) -> HintedProof | None:
         """The proof if all queries are unsatisfiable.  With ``core``, the outcomes have unsat cores."""
         plan = self._tools.plan
@@ -171,13 +193,13 @@ class Hinting:
                 shared=not core,
             )
             outcome, cached = self._outcome(step, request)
-            if outcome.answer is not Answer.UNSAT and request.shared:
+            if outcome.answer is not Answer.UNSAT and request.shared and hinted:
                 outcome, cached = self._outcome(step, replace(request, shared=False))
             if outcome.answer is not Answer.UNSAT:
                 return None
             attempts.append(
                 Attempt(
-                    name=HINT,
+                    name=HINT if hinted else step.name,
                     encoding=query.encoding,
                     solver=step.solver,
                     part=query.part,

@@ -228,11 +228,14 @@ class PortfolioRun:
         found = self.hinting.prove(step)
         if found is None and (late := self.hinting.late_pass(step)) is not None:
             found = self._run_isolated(late)
-        if found is None:
+        if found is not None:
+            self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
+        elif (
+            found := self.hinting.prove_in_shared_context(step, lambda: self._queries(step).queries)
+        ) is None:
             return None
         self.attempts.extend(found.attempts)
         self.encode_seconds += found.encode_seconds
-        self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
         return found.proved
 
     def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
@@ -298,7 +301,10 @@ class PortfolioRun:
         self._finish(replace(attempt, outcome=outcome))
         if queries:
             return self._check_certificates(step, queries)
-        return Unknown(wrong, seconds=seconds, attempts=(outcome,)) if wrong else None
+        if not wrong:
+            return None
+        reduced = next((p for p in self.tools.plan.portfolio.passes if p.encoding == "typed-reduced"), None)
+        return (reduced and self._smt(reduced)) or Unknown(wrong, seconds=seconds, attempts=(outcome,))
 
     def _check_certificates(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
         """Give the certificates of the temporal decision procedure to the portfolio's first solver."""
@@ -416,7 +422,8 @@ class PortfolioRun:
 
     def _encode(self, step: Pass) -> tuple[Query, ...]:
         queries = self.tools.encode(self.obligation, step.encoding)
-        self.written += sum(len(query.text) for query in queries) / _CHARS_PER_SECOND
+        known = {query.text for made in self.made.values() for query in made.queries}
+        self.written += sum(len(q.text) for q in queries if q.text not in known) / _CHARS_PER_SECOND
         return queries
 
     def _encode_and_ask(self, step: Pass) -> tuple[Query, ...]:
@@ -498,8 +505,16 @@ class PortfolioRun:
         def working(_: object, seconds: float) -> None:
             self.progress(Started(Attempt(_PARTS, "cases")), seconds)
 
+        total = self.tools.plan.portfolio.total
+        left = max(total - self.spent - self.written, total / 2)
+
         def proved(case: Obligation) -> bool:
-            return isinstance(PortfolioRun(tools, case, (), working).run().verdict, Proved)
+            nonlocal left
+            if left <= 0:
+                raise NotApplicable("the step's budget is spent")
+            report = PortfolioRun(tools, case, (), working).run()
+            left -= report.work
+            return isinstance(report.verdict, Proved)
 
         from tlaverify.solvers.schedule.parts import parts_of  # few runs need it
 
