@@ -31,7 +31,13 @@ CHECKED = {
         "encodings.unfold",
     ),
     "kernel.instantiation": ("obligations.schema",),
-    "encodings.lemmas": ("encodings.cardinality", "encodings.extrema", "encodings.powers"),
+    "encodings.lemmas": (
+        "encodings.cardinality",
+        "encodings.extrema",
+        "encodings.powers",
+        "encodings.function_sets",
+    ),
+    "obligations.temporal.arbitrary": ("obligations.temporal.values",),
     "encodings.quantifiers": ("encodings.triggers", "encodings.loops"),
     "encodings.extensionality": ("encodings.comparisons",),
     "encodings.identities": ("encodings.polynomials",),
@@ -61,6 +67,7 @@ UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRA
 ALONE = (
     "check.audit.dependencies",
     "check.session.cited",
+    "check.session.links",
     "check.session.run",
     "check.session.results",
     "check.session.unchanged",

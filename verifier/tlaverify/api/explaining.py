@@ -11,7 +11,7 @@ from tlaverify.check.session.explanation import Explainer, Explanation
 from tlaverify.check.session.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import Error, Omitted, Proved
+from tlaverify.kernel.verdict import Error, Omitted, Proved, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.report.explanations import conditions
 from tlaverify.solvers.schedule.options import Options
@@ -20,6 +20,7 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.explain.citations.missing import MissingCitations
+    from tlaverify.explain.citations.premises import MissingPremises
     from tlaverify.explain.claim import ClaimSearch
 
 
@@ -62,8 +63,8 @@ class Findings:
     def failed(self, obligation: Obligation) -> None:
         """The explanation of the obligation begins."""
 
-    def citation(self, missing: MissingCitations) -> None:
-        """One nearby citation proves the obligation."""
+    def citation(self, missing: MissingCitations | MissingPremises) -> None:
+        """One nearby citation proves the obligation, or a cited lemma would with more premises."""
 
     def refuted(self, explanation: Explanation) -> None:
         """The search for a counterexample has ended."""
@@ -109,8 +110,15 @@ def explain_project(
             findings.status("trying the nearest citations")
             if quick := explainer.quickly(obligation, result) if quick_citations else None:
                 findings.citation(quick)
+            premises = (
+                explainer.premises(obligation) if not quick and isinstance(result.verdict, Unknown) else None
+            )
+            if premises is not None:
+                findings.citation(premises)
             findings.status("looking for a counterexample")
-            explanations.append(replace(explainer.refuted(obligation, result), missing=quick))
+            explanations.append(
+                replace(explainer.refuted(obligation, result), missing=quick, premises=premises)
+            )
             findings.refuted(explanations[-1])
             findings.status("looking for what is missing, and for a behaviour that breaks the theorem")
             explanations[-1] = explainer.advised(explanations[-1])

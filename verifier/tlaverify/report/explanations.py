@@ -49,7 +49,7 @@ def advice_lines(one: Explanation, width: int, hinted: bool = False) -> list[str
         out += ["", f"hint: {one.missing.advice()}"]
     elif one.stuttering is not None:
         out += ["", f"hint: {one.stuttering.advice()}"]
-    elif one.reading is None and not (one.claim and one.claim.trace):
+    elif one.reading is None and one.premises is None and not (one.claim and one.claim.trace):
         theorem = theorem_id(one.obligation.id)
         out += ["", f"hint: {find_smaller_steps(theorem)}"]
     return out

@@ -114,7 +114,9 @@ class PlainProgress:
             whole = replace(theorem, results=tuple(self._found[name] for name in ids))
             done = self._view.judged(module, whole)
             self._done += [] if done is None else [done]
-            if self._view.folded and any(later is module for later, _, _ in self._queue[self._next :][:1]):
+            if self._view.folded and any(
+                later is module for later, _, _ in self._queue[self._next : self._next + 1]
+            ):
                 continue
             self._print(module, self._done)
             self._done = []

@@ -109,6 +109,7 @@ def explain_document(found: ExplainResult) -> Document:
 def _hints(found: ExplainResult) -> Iterator[str]:
     for one in found.explanations:
         hints = [line for line in advice_lines(one, WIDTH) if line.startswith("hint: ")]
+        hints += [one.premises.advice()] if one.premises else []
         if hints:
             yield from (f"{one.obligation.step}: {hint.removeprefix('hint: ')}" for hint in hints)
         elif one.claim is not None and one.claim.trace is not None:
@@ -122,6 +123,7 @@ def _hints(found: ExplainResult) -> Iterator[str]:
 
 def _describe_explanation(explanation: Explanation) -> ExplanationJson:
     missing = explanation.missing
+    cause = [f"hint: {explanation.premises.advice()}"] if explanation.premises else []
     return ExplanationJson(
         id=explanation.obligation.id,
         step=explanation.obligation.step,
@@ -133,7 +135,7 @@ def _describe_explanation(explanation: Explanation) -> ExplanationJson:
         missing=None
         if missing is None
         else MissingJson(missing.facts, missing.definitions, dict(missing.unproved)),
-        text="\n".join([*found_lines(explanation, WIDTH), *advice_lines(explanation, WIDTH)]),
+        text="\n".join([*cause, *found_lines(explanation, WIDTH), *advice_lines(explanation, WIDTH)]),
     )
 
 

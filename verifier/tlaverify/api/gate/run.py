@@ -15,7 +15,7 @@ from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledge
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.record import record
 from tlaverify.check.ledger.triage import NOT_TRIED, changed_obligations, triage
-from tlaverify.check.session.cited import with_cited
+from tlaverify.check.session.cited import add_cited, with_cited
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.find_modules import find_modules
 from tlaverify.check.session.folders import Folders
@@ -79,7 +79,7 @@ def run_gate(
     listed = [read_listed(file) for file in ledger_files(gate.ledger_folder)]
     models = select_models(texts, gate)
     paths = _module_paths(texts, listed, models, gate.folders)
-    project = with_cited(open_project(paths, gate.folders), paths, gate.folders)
+    project = add_cited(with_cited(open_project(paths, gate.folders), paths, gate.folders))
     if texts:
         read = {m.path.resolve() for m in project.modules}
         listed = [

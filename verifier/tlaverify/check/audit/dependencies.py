@@ -1,8 +1,7 @@
 """Compute the dependencies of each theorem, each with the chain of citations that leads to it.
 
-Theorems are added after everything that their proofs can cite: in the order of the text, and a module after
-those that it extends or instantiates.  A theorem that was not added yet counts as not checked.  So no theorem
-can depend on itself.
+Theorems are added after those that they cite (``session.cited.in_citation_order``).  A theorem that was not
+added yet counts as not checked.  So no theorem can depend on itself, whatever the order.
 """
 
 from __future__ import annotations
@@ -18,6 +17,9 @@ from tlaverify.kernel.verdict import Omitted, Proved, is_temporal_encoding, word
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Result
 
+LINK: Final = "link"
+"""The kind of the obligation of a theorem that another module proves (``session.links``)."""
+
 KINDS: Final[Mapping[str, str]] = {
     "assume": "an ASSUME of a module",
     "axiom": "an AXIOM of a module",
@@ -25,6 +27,7 @@ KINDS: Final[Mapping[str, str]] = {
     "omitted": "a step or theorem whose proof is OMITTED or missing",
     "unproved": "a step that is not proved",
     "unchecked": "a theorem that was not checked in this run",
+    LINK: "a theorem of another module, whose proof stands for a missing one",
     "ptl": "this program's translation of a step to propositional temporal logic",
 }
 """The kinds of dependencies that a theorem can have, other than solvers."""
@@ -133,6 +136,8 @@ class DependencyGraph:
             key = self._identity(f"{fact.fact}/{fact.name}" if fact.fact == own else fact.fact, fact.place)
             open_[key] = OpenFact(fact.name, fact.fact, "contradictory", fact.place)
         later: list[OpenFact] = []
+        linked = any(result.kind == LINK for result in theorem.results)
+        local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)
         trusted: list[str] = []
         assumed: list[str] = []
         solvers = {name for result in theorem.results for name in _solvers(result)}
@@ -164,6 +169,9 @@ class DependencyGraph:
                 open_.setdefault(key, OpenFact(cited.name, cited.fact, state, cited.place))
             else:
                 later += (f for f in known.dependencies.open if f not in known.own_contradictions)
+                if linked:  # the same ASSUME/PROVE is just as vacuous here
+                    local = known.own_contradictions
+                    open_ |= {self._identity(f"{f.id}/{f.name}", f.place): f for f in local}
                 trusted += known.dependencies.trusted
                 assumed += known.dependencies.assumed
         for other in later:
@@ -177,7 +185,6 @@ class DependencyGraph:
             tuple(sorted(solvers)),
             tuple(dict.fromkeys(assumed)),
         )
-        local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)
         identity = self._identity(own, theorem.outline.place)
         self._known[identity] = _Checked(dependencies, _state(theorem), local)
         return dependencies
@@ -188,6 +195,8 @@ def _own(theorem: _Theorem) -> Iterator[Dependency]:
     outline = theorem.outline
     chain = (outline.id,)
     for result in theorem.results:
+        if result.kind == LINK:
+            yield from (Dependency(LINK, cited.fact, chain, cited.place) for cited in result.rests_on)
         match result.verdict:
             case Proved() as proof:
                 if is_temporal_encoding(proof.encoding):

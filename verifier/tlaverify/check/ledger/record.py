@@ -36,7 +36,7 @@ from tlaverify.solvers.schedule.result import Confirmation, Result
 
 _Lookup = Callable[[Symbol], Definition | None]
 
-RECORDED_KINDS: Final = ("assume", "axiom", "trusted-library", "omitted", "unproved", "unchecked")
+RECORDED_KINDS: Final = ("assume", "axiom", "trusted-library", "omitted", "unproved", "unchecked", "link")
 """The kinds in a ledger's ``rests_on``; "unproved" is replaced by its state.  The use of the temporal
 decision procedure is recorded with the obligations."""
 

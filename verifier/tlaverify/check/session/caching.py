@@ -6,11 +6,15 @@ import os
 import sys
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 
+from tlaverify.check.audit.dependencies import LINK
+from tlaverify.check.session.links import meanings_of
 from tlaverify.check.session.project import SelectedModule
+from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.verdict import Cause, Unknown, word
+from tlaverify.kernel.verdict import Cause, Omitted, Unknown, word
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
@@ -63,12 +67,24 @@ class Caches:
             obligations = [o for theorem in module.known for o in theorem.obligations]
             if obligations:
                 self.modules.keep_verdicts(module.path, obligations, results)
-            if finished and module.whole and module.program is not None and not module.contradictions:
-                everything = [o for theorem in module.theorems for o in theorem.obligations]
-                self.modules.keep_whole(module.path, module.program.states, everything, results)
-                record = _record(module, results)
-                self.modules.keep(module.path, module.roots, module.program.states, record)
+            if finished and not module.contradictions:
+                self._keep_record(module, results)
         self.outcomes.close()
+
+    def _keep_record(self, module: SelectedModule, results: Mapping[str, Result]) -> None:
+        """Store the record of a module that was selected as a whole, or only read for others."""
+        if module.program is None or (module.theorems and not module.whole):
+            return
+        from tlaverify.check.session.unchanged import theorem_keys
+
+        meanings = deeply(partial(meanings_of, module.program))
+        record = replace(_record(module, results), meanings=meanings, keys=theorem_keys(module.program))
+        if module.whole:
+            everything = [results[name] for theorem in module.theorems for name in theorem.ids]
+            self.modules.keep_whole(module.path, module.program.states, everything, results)
+        elif before := self.modules.find_exactly(module.path, module.roots, module.program.states):
+            record = replace(before, results={**record.results, **before.results})
+        self.modules.keep(module.path, module.roots, module.program.states, record)
 
     def expected(self, modules: Sequence[SelectedModule]) -> dict[str, float]:
         """The seconds that each obligation took in its last run, by id."""
@@ -92,7 +108,8 @@ class Caches:
 def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleRecord:
     from tlaverify.language.semantics.printing import show
 
-    groups = {t.outline.id: tuple(results[o.id] for o in t.obligations) for t in module.theorems}
+    checked = (t for t in module.known if not t.left_out)
+    groups = {t.outline.id: tuple(_without_link(results[name]) for name in t.ids) for t in checked}
     goals = {
         o.id: show(o.goal, names=o.names)
         for t in module.theorems
@@ -106,6 +123,17 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
         diagnostics=module.warnings,
         goals=goals,
         files=module.files,
+        whole=module.whole,
+        notes=module.notes,
+    )
+
+
+def _without_link(result: Result) -> Result:
+    """A link depends on files that the record's key does not cover, so each run makes it again."""
+    return (
+        replace(result, kind="goal", verdict=Omitted(), attempts=(), rests_on=())
+        if result.kind == LINK
+        else result
     )
 
 
@@ -136,7 +164,9 @@ def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches:
     out: list[Diagnostic] = []
     recheck_all = replace(options, fail_fast=False, recheck=1.0, hints=False)
     for module in modules:
-        kept = {r.id: r for t in module.known for r in t.results if random() < options.recheck}
+        kept = {
+            r.id: r for t in module.known for r in t.results if r.kind != LINK and random() < options.recheck
+        }
         if kept:
             again = _proved_again(module, kept, recheck_all, caches)
             out += disagreements(again.values(), caches)

@@ -2,6 +2,7 @@
 
 A theorem counts as proved only if everything that it depends on is proved (``audit.dependencies``).  So the
 theorems that the selected proofs cite are added to the project, then those that their proofs cite, and so on.
+A theorem without a proof depends on the theorem that proves it in another module (``session.links``).
 """
 
 from __future__ import annotations
@@ -10,15 +11,21 @@ import filecmp
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.links import link_obligation, meanings_of, needs_more_assumptions
 from tlaverify.check.session.project import Find, Project, SelectedModule, SelectedTheorem, open_project
+from tlaverify.check.session.proof_files import ProofFiles
+from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.verdict import prove_trivial
+from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
+from tlaverify.solvers.schedule.result import result_for
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
@@ -28,6 +35,8 @@ if TYPE_CHECKING:
 Verdicts = Callable[[Path, "Sequence[Obligation]"], "Mapping[str, Verdict]"]
 """Returns the known verdicts of obligations of the module in a file, by id."""
 
+_Theorem = tuple[SelectedModule, SelectedTheorem]
+
 
 def add_cited(project: Project, find: Find | None = None, verdicts: Verdicts | None = None) -> Project:
     """Extend the project with the theorems that the selected theorems depend on, directly or indirectly.
@@ -35,7 +44,30 @@ def add_cited(project: Project, find: Find | None = None, verdicts: Verdicts | N
     find      as for ``open_project``.
     verdicts  if given, the added theorems are not proved now: they have only the verdicts that this returns.
     """
-    return _Citations(project, find, verdicts).follow()
+    lacking: set[Path] = set()
+
+    def find_sufficient(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        return None if find is None or path in lacking else find(path, roots)
+
+    while True:
+        try:
+            return _Citations(project, find_sufficient, verdicts).follow()
+        except _NotRecorded as error:
+            lacking.add(error.args[0])
+
+
+def in_citation_order(modules: Sequence[SelectedModule]) -> Iterator[_Theorem]:
+    """The known theorems of the modules, each after those that it cites, and otherwise in the given order."""
+    identity = cache(identity_of)
+    left = {identity(t.outline.id, t.outline.place): (m, t) for m in modules for t in m.known}
+    for start in list(left):
+        path = [left.pop(start)] if start in left else []
+        while path:
+            cited = (identity(c.fact, c.place) for c in _theorems_cited(path[-1][1]))
+            if (first := next((key for key in cited if key in left), None)) is None:
+                yield path.pop()
+            else:
+                path.append(left.pop(first))
 
 
 def module_at(project: Project, path: str, user: SelectedModule) -> SelectedModule | None:
@@ -49,6 +81,10 @@ def module_at(project: Project, path: str, user: SelectedModule) -> SelectedModu
     return _Citations(project, None, None).module(real, user)
 
 
+class _NotRecorded(Exception):
+    """The record of the module in this path lacks a theorem that is needed."""
+
+
 class _Citations:
     def __init__(self, project: Project, find: Find | None, verdicts: Verdicts | None) -> None:
         self._real: Final = cache(os.path.realpath)
@@ -56,39 +92,108 @@ class _Citations:
         self._find: Final = find
         self._verdicts: Final = verdicts
         self._modules: Final = {self._real(m.path): m for m in project.modules}
-        self._cited: Final[dict[str, list[SelectedTheorem]]] = {}
         self._identity: Final = cache(identity_of)
+        self._outlines: Final[dict[str, dict[Identity, StepOutline]]] = {}
+        self._meanings: Final[dict[Path, Meanings]] = {}
+        self._links: Final[dict[Identity, SelectedTheorem]] = {}
+        self._proof_files: Final = ProofFiles(m.path for m in project.modules)
 
     def follow(self) -> Project:
         """Follow the citations, starting from the selected theorems."""
         todo = [(module, theorem) for module in self._project.modules for theorem in module.theorems]
-        seen = {self._identity(t.outline.id, t.outline.place) for _, t in todo}
+        seen = {self._key(theorem) for _, theorem in todo}
+        added: dict[str, list[SelectedTheorem]] = {}
         used: dict[tuple[Path, str], SelectedModule] = {}
         while todo:
             module, theorem = todo.pop()
-            for cited in _theorems_cited(theorem):
+            link = self._link(module, theorem)
+            for cited in _theorems_cited(link or theorem):
                 key = self._identity(cited.fact, cited.place)
-                used[module.path, key.file] = module
-                if key in seen:
-                    continue
+                if link is None:
+                    used[module.path, key.file] = module
+                if key not in seen and (found := self._lookup(key, module)) is not None:
+                    added.setdefault(key.file, []).append(found[1])
+                    todo.append(found)
                 seen.add(key)
-                other = self.module(key.file, module)
-                found = None if other is None else self._theorem(other, key)
-                if other is not None and found is not None:
-                    self._cited.setdefault(key.file, []).append(found)
-                    todo.append((other, found))
-        selected = {self._real(m.path) for m in self._project.modules}
-        for path, theorems in self._cited.items():
-            self._modules[path] = replace(self._modules[path], cited=tuple(theorems))
-        modules = tuple(self._modules[self._real(m.path)] for m in self._project.modules)
-        others = (m for path, m in self._modules.items() if path not in selected and m.cited)
+
+        def linked(theorems: Sequence[SelectedTheorem]) -> tuple[SelectedTheorem, ...]:
+            return tuple(self._links.get(self._key(theorem), theorem) for theorem in theorems)
+
+        modules = {
+            path: replace(m, theorems=linked(m.theorems), cited=linked(added.get(path, m.cited)))
+            for path, m in self._modules.items()
+        }
+        selected = [self._real(m.path) for m in self._project.modules]
         clashes = (d for (_, path), user in used.items() for d in self._clashes(user, path))
         return replace(
             self._project,
-            modules=modules,
-            cited=(*self._project.cited, *others),
+            modules=tuple(modules[path] for path in selected),
+            cited=(*self._project.cited, *(m for path, m in modules.items() if path not in selected)),
             diagnostics=(*self._project.diagnostics, *clashes),
         )
+
+    def _key(self, theorem: SelectedTheorem) -> Identity:
+        return self._identity(theorem.outline.id, theorem.outline.place)
+
+    def _link(self, module: SelectedModule, stated: SelectedTheorem) -> SelectedTheorem | None:
+        """The theorem with a link in place of its missing proof; None if it has a proof or gets no link."""
+        if stated.outline.id not in stated.omitted:
+            return None
+        best = None
+        for proof in self._proofs_elsewhere(module, stated):
+            if best is None or not proof.omitted:
+                best = proof
+            if not proof.omitted:
+                break
+        if best is None:
+            return None
+        place = (stated.obligations or stated.results)[0].place
+        obligation = link_obligation(stated.outline, place, best.outline)
+        link = SelectedTheorem(stated.outline, (obligation,), ())
+        if stated.results and (verdict := prove_trivial(obligation)):
+            link = SelectedTheorem(stated.outline, (), (), (result_for(obligation, verdict),))
+        self._links[self._key(stated)] = link
+        return link
+
+    def _proofs_elsewhere(self, module: SelectedModule, stated: SelectedTheorem) -> Iterator[SelectedTheorem]:
+        """The theorems of other files whose proofs would prove ``stated``."""
+        own = self._meanings_of(module)
+        if (digest := own.theorems.get(stated.outline.id)) is None:
+            return
+        for file in self._proof_files.candidates(module.path, module.roots, stated.outline.name):
+            other = self.module(self._real(file), module, file)
+            if other is None or other.path == module.path:
+                continue
+            meanings = self._meanings_of(other)
+            for outline in (o for o in other.outlines if meanings.theorems.get(o.id) == digest):
+                proof = self._theorem(other, outline)
+                if outline.id in proof.omitted:
+                    continue
+                used = self._facts_under(other, outline)
+                if self._key(stated) not in used and not needs_more_assumptions(own, meanings, used):
+                    yield proof
+
+    def _facts_under(self, start: SelectedModule, outline: StepOutline) -> set[Identity]:
+        """The theorems that a proof uses, directly or not, and its assumptions, which get no names."""
+        used: set[Identity] = set()
+        todo = [(start, self._theorem(start, outline))]
+        while todo:
+            module, theorem = todo.pop()
+            if theorem.outline.id in theorem.omitted:  # its link may use copies of all these
+                used.update(self._identity("", a.place) for a in self._meanings_of(module).assumptions)
+            for cited in self._links.get(self._key(theorem), theorem).rests_on:
+                key = self._identity(cited.fact if cited.kind == "theorem" else "", cited.place)
+                if cited.kind == "theorem" and key not in used and (found := self._lookup(key, module)):
+                    todo.append(found)
+                used.add(key)
+        return used
+
+    def _meanings_of(self, module: SelectedModule) -> Meanings:
+        if module.program is None:
+            return module.record.meanings if module.record else Meanings({}, ())
+        if module.path not in self._meanings:
+            self._meanings[module.path] = deeply(partial(meanings_of, module.program))
+        return self._meanings[module.path]
 
     def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
         """Report an error if the module in ``path`` resolves a module name differently from ``user``."""
@@ -107,10 +212,10 @@ class _Citations:
                 message = f"{user.name} uses {seen}, but cites a theorem that is checked with {checked}"
                 yield Diagnostic("module-name", message, hints=("rename or remove one of them",))
 
-    def module(self, path: str, user: SelectedModule) -> SelectedModule | None:
+    def module(self, path: str, user: SelectedModule, shown: Path | None = None) -> SelectedModule | None:
         """The module in a file that ``user`` depends on; None if it cannot be read."""
         if path not in self._modules:
-            shown = next((Path(f) for f in user.files if self._real(f) == path), Path(path))
+            shown = shown or next((Path(f) for f in user.files if self._real(f) == path), Path(path))
             opened = self._opened(shown, user.roots)
             if opened is None:
                 return None
@@ -136,13 +241,21 @@ class _Citations:
             snapshot=snapshot,
         )
 
-    def _theorem(self, module: SelectedModule, key: Identity) -> SelectedTheorem | None:
-        """The theorem with its known results, or with its obligations if it must be proved."""
-        outline = next((o for o in module.outlines if self._identity(o.id, o.place) == key), None)
-        if outline is None:
+    def _lookup(self, key: Identity, user: SelectedModule) -> _Theorem | None:
+        """The theorem that ``user`` cites, with its module; None if it cannot be read."""
+        if (module := self.module(key.file, user)) is None:
             return None
+        if key.file not in self._outlines:
+            self._outlines[key.file] = {self._identity(o.id, o.place): o for o in module.outlines}
+        outline = self._outlines[key.file].get(key)
+        return None if outline is None else (module, self._theorem(module, outline))
+
+    def _theorem(self, module: SelectedModule, outline: StepOutline) -> SelectedTheorem:
+        """The theorem with its known results, or with its obligations if it must be proved."""
         name = outline.id
         if module.record is not None:
+            if name not in module.record.results and not module.record.whole:
+                raise _NotRecorded(module.path)
             return SelectedTheorem(outline, (), (), module.record.results.get(name, ()))
         assert module.snapshot is not None
         obligations = module.snapshot.obligations(name)
@@ -155,7 +268,6 @@ def _remembered(
     outline: StepOutline, obligations: Sequence[Obligation], known: Mapping[str, Verdict]
 ) -> SelectedTheorem:
     """The theorem with its known verdicts, and those that need no solver."""
-    from tlaverify.solvers.schedule.result import result_for
     from tlaverify.solvers.schedule.run import immediate_verdict
 
     verdicts = {o.id: immediate_verdict(o) or known.get(o.id) for o in obligations}
@@ -166,8 +278,7 @@ def _remembered(
 
 def _theorems_cited(theorem: SelectedTheorem) -> Iterator[Cited]:
     """The theorems of the user's modules that the proof cites."""
-    rests = [o.rests_on for o in theorem.obligations] + [r.rests_on for r in theorem.results]
-    return (c for c in dict.fromkeys(c for cited in rests for c in cited) if c.kind == "theorem")
+    return (cited for cited in theorem.rests_on if cited.kind == "theorem")
 
 
 def with_cited(asked: Project, selectors: Sequence[str], folders: Folders) -> Project:

@@ -13,7 +13,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.statement import obligation_digest
 from tlaverify.solvers.schedule.options import REFUTER
+from tlaverify.solvers.schedule.record import is_reproducible
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -26,6 +28,8 @@ UNDECIDED: Final = "undecided-context"
 
 _MIN_SHARE: Final = 0.1
 """The smallest share of the portfolio's budget for the search for contradictory assumptions."""
+_LEMMA_SHARE: Final = 0.12
+"""The share of the quick search's budget for facts that include lemmas."""
 _MAX_TRIED: Final = 24
 """Unsat cores with more facts than this are not minimised."""
 
@@ -38,11 +42,13 @@ class Consistency:
     undecided      assumptions of modules for which neither satisfying constants nor a contradiction were
                    found.
     cut_short      why the search for a contradiction ended early; empty if it was complete.
+    reproducible   false if a timeout, a crash or the user ended a search.  A spent budget is reproducible.
     """
 
     contradictory: tuple[Hypothesis, ...] = ()
     undecided: tuple[Hypothesis, ...] = ()
     cut_short: str = ""
+    reproducible: bool = True
 
 
 def check_consistency(
@@ -64,12 +70,17 @@ def check_consistency(
     out: dict[str, Consistency] = {}
     assumed: dict[str, Obligation] = {}
     share: dict[str, float] = {}
-    results = ask_quickly(contexts, options, pool)
+    # Many theorems have the same assumptions, and one search serves them all.
+    first: dict[str, Obligation] = {}
+    alike = {c.id: first.setdefault(obligation_digest(replace(c, id="", step="")), c) for c in contexts}
+    answers = ask_quickly(list(first.values()), options, pool)
+    results = {name: answers[context.id] for name, context in alike.items()}
     for context in contexts:
         if results[context.id].proved:
             out[context.id] = Consistency(contradictory_core(context, options, pool))
             continue
-        out[context.id] = Consistency(cut_short=_cut_short(results[context.id]))
+        result = results[context.id]
+        out[context.id] = Consistency(cut_short=_cut_short(result), reproducible=is_reproducible(result))
         own = (alone or assumptions_of)(context)
         if own is not None:
             assumed[context.id] = own
@@ -85,9 +96,10 @@ def check_consistency(
         if own.id in cores:
             out[name] = Consistency(cores[own.id])
         elif not own_results[own.id].attempts:  # the search was cancelled
-            out[name] = Consistency(cut_short="it was stopped")
+            out[name] = Consistency(cut_short="it was stopped", reproducible=False)
         elif not _has_model(own_results[own.id]):
-            out[name] = replace(out[name], undecided=own.hypotheses)
+            lasts = out[name].reproducible and is_reproducible(own_results[own.id])
+            out[name] = replace(out[name], undecided=own.hypotheses, reproducible=lasts)
     return out
 
 
@@ -144,7 +156,23 @@ def ask_quickly(
         return {}
     solvers = probing(options).solvers
     quick = replace(CONTRADICTION_OPTIONS, memory=options.memory, solvers=solvers, seed=options.seed)
-    return {r.id: r for r in run_or_raise(contexts, quick, pool=pool)}
+    # Lemmas with NEW often feed each other with instances until the budget ends.  So they get a short search.
+    # If that is cut short, the other facts get the whole budget without them.
+    brief = replace(quick, budget=quick.budget * _LEMMA_SHARE)
+    with_lemmas = [c for c in contexts if any(h.is_lemma for h in c.hypotheses)]
+    found = {r.id: r for r in run_or_raise(with_lemmas, brief, pool=pool)} if with_lemmas else {}
+    ended = {
+        name for name, r in found.items() if r.proved or not (_cut_short(r) or r.work > brief.budget / 2)
+    }
+    rest = [
+        replace(c, hypotheses=tuple(h for h in c.hypotheses if not h.is_lemma))
+        for c in contexts
+        if c.id not in ended
+    ]
+    for result in run_or_raise(rest, quick, pool=pool) if rest else ():
+        if result.proved or result.id not in found or not is_reproducible(result):
+            found[result.id] = result
+    return found
 
 
 def _full_search(

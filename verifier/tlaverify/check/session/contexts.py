@@ -54,7 +54,7 @@ def with_consistency(
     out = []
     for module in batch:
         contexts = {} if module.info is None else dict(_contexts(module))
-        if not contexts:
+        if not contexts and not module.notes:
             out.append(module)
             continue
         hardest = {
@@ -67,18 +67,27 @@ def with_consistency(
         asked = [c for c in contexts.values() if c.id not in consistency]
         computed = check_consistency(asked, options, pool, hardest)
         if memory is not None and asked:
-            lasting = [c for c in asked if not computed[c.id].cut_short]
-            stored = [(c, [*_fact_indices(c, computed[c.id]), depths[c.id]]) for c in lasting]
+            lasting = [c for c in asked if computed[c.id].reproducible]
+            stored = [
+                (c, [*_fact_indices(c, computed[c.id]), depths[c.id], computed[c.id].cut_short])
+                for c in lasting
+            ]
             memory.remember(_CACHE_KIND, module.path, stored)
         consistency |= computed
-        problems = (_diagnostic(c, consistency[c.id]) for c in contexts.values())
-        diagnostics = dict.fromkeys(d for d in problems if d is not None)
+        problems = {name: _diagnostic(c, consistency[c.id]) for name, c in contexts.items()} | dict(
+            module.notes
+        )
+        notes = {t.outline.id: note for t in module.known if (note := problems.get(t.outline.id))}
+        # Whoever only cites a theorem needs no note that nothing is known of its assumptions.
+        diagnostics = dict.fromkeys(d for d in notes.values() if module.theorems or d.severity == "error")
         absurd = {
             name: _name_contradictory_facts(c, consistency[c.id])
             for name, c in contexts.items()
             if consistency[c.id].contradictory
         }
-        out.append(replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd))
+        out.append(
+            replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd, notes=notes)
+        )
     return out
 
 
@@ -132,12 +141,12 @@ def _cached_results(
     out = {}
     for context, stored in zip(contexts, memory.recall(_CACHE_KIND, module.path, contexts), strict=True):
         match stored:
-            case [[*core], [*undecided], float(depth)] if not undecided or depth >= depths.get(
-                context.id, 0.0
+            case [[*core], [*undecided], float(depth), str(cut_short)] if (
+                not undecided or depth >= depths.get(context.id, 0.0)
             ):
                 facts = tuple(enumerate(context.hypotheses))
                 absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, undecided))
-                out[context.id] = Consistency(absurd, open_)
+                out[context.id] = Consistency(absurd, open_, cut_short)
     return out
 
 
@@ -216,7 +225,7 @@ def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
     units = _theorems(module)
     assumed = cache(_list_assumption_names)
     for theorem in module.known:
-        if theorem.outline.id in units:
+        if theorem.outline.id in units and theorem.outline.id not in module.unchanged:
             owner, unit = units[theorem.outline.id]
             made = _obligations(module, theorem)
             context = context_of_theorem(unit, theorem.outline.id, made, assumed(owner))

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.fact_checker import FactChecker
+from tlaverify.check.session.trials import Trials
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.run import run_or_raise
 
@@ -15,6 +16,7 @@ if TYPE_CHECKING:  # most of these imports are needed only after a failure
     from tlaverify.check.session.project import Project
     from tlaverify.check.session.results import Run
     from tlaverify.explain.citations.missing import MissingCitations
+    from tlaverify.explain.citations.premises import MissingPremises
     from tlaverify.explain.citations.stuttering import Stuttering
     from tlaverify.explain.claim import ClaimSearch
     from tlaverify.explain.conditions.condition import Condition
@@ -34,6 +36,7 @@ class Explanation:
     reading    the interpretation of the counterexample.
     condition  the condition under which the obligation fails.
     missing    citations that make it provable.
+    premises   what a cited lemma needs, and the step does not give.
     stuttering  cited facts that leave out stuttering steps.
     claim      whether its theorem is false in a reachable state; only for the first failure of each theorem.
     """
@@ -46,6 +49,7 @@ class Explanation:
     missing: MissingCitations | None = None
     stuttering: Stuttering | None = None
     claim: ClaimSearch | None = None
+    premises: MissingPremises | None = None
 
 
 class Explainer:
@@ -75,7 +79,13 @@ class Explainer:
 
         if not isinstance(result.verdict, Unknown):
             return None
-        return first_hints([obligation], self._prove_quickly, self._standing).get(obligation.id)
+        return first_hints([obligation], self._trials(1), self._standing).get(obligation.id)
+
+    def premises(self, obligation: Obligation) -> MissingPremises | None:
+        """The premises that a cited lemma lacks, if the obligation is proved with them."""
+        from tlaverify.explain.citations.premises import missing_premises
+
+        return missing_premises(obligation, self._trials(0.5))
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
@@ -149,11 +159,8 @@ class Explainer:
         project = add_cited(replace(self._project, modules=modules))
         return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
 
-    def _prove_quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
-        """Whether quick queries prove the obligations."""
-        from tlaverify.solvers.schedule.portfolio import probing
-
-        return [r.proved for r in run_or_raise(obligations, probing(self._options), pool=self._pool)]
+    def _trials(self, share: float) -> Trials:
+        return Trials(self._options, self._pool, share)
 
     @cached_property
     def _standing(self) -> FactChecker:
@@ -169,7 +176,11 @@ class Explainer:
             options = replace(self._options, fail_fast=False)
             return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
-        obligation, counterexample, proved = one.obligation, one.counterexample, self._prove_quickly
+        obligation, counterexample, proved = (
+            one.obligation,
+            one.counterexample,
+            self._trials(0.5 if one.premises else 4),
+        )
         if one.missing is None and may_be_missing(obligation, counterexample):
             one = replace(one, missing=missing_citations(obligation, proved, self._standing))
         if one.missing is None and counterexample is None:
@@ -177,6 +188,6 @@ class Explainer:
         if counterexample is None or one.missing or (one.reading is not None and one.reading.forgotten):
             return one
         condition = find_condition(
-            obligation, counterexample, Provers(proved_at_length, proved), self._pool.open_context
+            obligation, counterexample, Provers(proved_at_length, self._trials(4)), self._pool.open_context
         )
         return replace(one, condition=condition)

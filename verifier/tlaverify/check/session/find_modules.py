@@ -120,11 +120,15 @@ class _Finder:
                     yield file
 
     def by_id(self, selector: IdSelector) -> None:
-        """Find the files of a module by the file's name, or else by the text (for a nested module)."""
+        """Find the files of a module by the file's name, or else by the text (a nested module, a theorem)."""
         modules = self.known()
         fits = [(f, top) for f, top in modules if _fits(f.stem, selector)]
         if not fits and not selector.pattern:
-            fits = [(f, top) for f, top in modules if _declares(f, selector.module)]
+            fits = [(f, top) for f, top in modules if _declares(f, "MODULE", selector.module)]
+        if not fits and not selector.pattern:
+            keywords = "THEOREM|LEMMA|PROPOSITION|COROLLARY"
+            fits = [(f, top) for f, top in modules if _declares(f, keywords, selector.module)]
+            selector = IdSelector(selector.text, within=True)
         for file, top in fits:
             self.add(file, top).selectors.append(selector)
         if not fits:
@@ -156,12 +160,12 @@ def _fits(name: str, selector: IdSelector) -> bool:
     return fnmatchcase(name, pattern.replace("[", "[[]"))
 
 
-def _declares(file: Path, name: str) -> bool:
+def _declares(file: Path, keywords: str, name: str) -> bool:
     try:
         text = file.read_text(encoding="utf-8", errors="replace")
     except OSError:
         return False
-    return re.search(rf"\bMODULE\s+{re.escape(name)}\b", text) is not None
+    return re.search(rf"\b(?:{keywords})\s+{re.escape(name)}\b", text) is not None
 
 
 def _neighbours(module: Path) -> list[str]:

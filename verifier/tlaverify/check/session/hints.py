@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.verdict import Refuted, Unknown
@@ -12,12 +11,10 @@ if TYPE_CHECKING:
     from tlaverify.check.session.caching import Caches
     from tlaverify.check.session.project import Project, SelectedModule
     from tlaverify.check.session.results import Run
-    from tlaverify.kernel.sequent import Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
-_MAX_TRIES: Final = "tries"
 _MAX_FAILED_STEPS: Final = 3
 """If more steps than this fail, a single forgotten citation is probably not the cause."""
 _MAX_OWN: Final = 12
@@ -30,7 +27,7 @@ _MAX_STATES: Final = 1_000
 def hint_lines(
     run: Run, project: Project, options: Options, pool: WorkerPool, caches: Caches | None = None
 ) -> list[str]:
-    """Find a citation that makes each unknown step provable.
+    """Find a citation that makes each unknown step provable, or a premise that a cited lemma lacks.
 
     If there are many, only steps that do not cite their own assumptions are tried.
     Results of earlier tries are taken from ``caches``.  Raises KeyboardInterrupt.
@@ -40,38 +37,29 @@ def hint_lines(
     if run.interrupted or run.stopped or not asked:
         return []
     few = len(unknown) <= _MAX_FAILED_STEPS
+    first = asked[:_MAX_FAILED_STEPS]
     if not few:
         asked = [o for o in asked if o.unused_assumptions][:_MAX_OWN]
-        if not asked:
-            return []
     from tlaverify.check.session.fact_checker import FactChecker
     from tlaverify.check.session.recursion import unused_equations
+    from tlaverify.check.session.trials import Trials
     from tlaverify.explain.citations.missing import first_hints
+    from tlaverify.explain.citations.premises import missing_premises
     from tlaverify.explain.citations.stuttering import left_out_stuttering
-    from tlaverify.solvers.schedule.portfolio import probing
-    from tlaverify.solvers.schedule.run import run_or_raise as ask
 
-    probe = probing(options)
-
-    memory, path = None if caches is None else caches.modules, Path(asked[0].place.path)
-
-    def proved(tries: Sequence[Obligation]) -> list[bool]:
-        known = [None for _ in tries] if memory is None else memory.recall(_MAX_TRIES, path, tries)
-        new = [o for o, before in zip(tries, known, strict=True) if before is None]
-        answers = [r.proved for r in ask(new, probe, pool=pool)] if new else []
-        if memory is not None and new:
-            memory.remember(_MAX_TRIES, path, zip(new, answers, strict=True))
-        rest = iter(answers)
-        return [next(rest) if before is None else bool(before) for before in known]
-
+    memory = None if caches is None else caches.modules
+    proved = Trials(options, pool, len(first), memory)
     judge = FactChecker(project, options, pool)
     found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _MAX_OWN_TRIES)
-    left = [o for o in asked if o.id not in found] if few else []
+    tried = ((o, missing_premises(o, Trials(options, pool, 0.5, memory))) for o in first if o.id not in found)
+    premises = {o.id: f"hint: {missing.advice(o.step)}" for o, missing in tried if missing}
+    left = [o for o in asked if o.id not in found and o.id not in premises] if few else []
     steps = [(o, left_out_stuttering(o, proved)) for o in left]
     unused = unused_equations([o for o, stuttering in steps if stuttering is None], proved)
     return [
         *(f"hint: {found[o.id].advice(o.step)}" for o in asked if o.id in found),
         *(f"hint: {stuttering.advice(o.step)}" for o, stuttering in steps if stuttering is not None),
+        *premises.values(),
         *unused,
     ]
 

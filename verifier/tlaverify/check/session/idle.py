@@ -25,7 +25,10 @@ def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
 
         key = system.init, system.next, tuple(action.place for action in system.actions)
         if key not in known:
-            known[key] = tuple(idle_actions(system))
+            try:
+                known[key] = tuple(idle_actions(system))
+            except Exception:  # the search for a note must not end a run
+                known[key] = ()
         return known[key]
 
     out = []

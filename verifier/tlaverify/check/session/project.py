@@ -26,6 +26,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.verdict import Omitted
 
 if TYPE_CHECKING:
     from tlaverify.check.session.snapshot import Snapshot
@@ -54,6 +55,17 @@ class SelectedTheorem:
     def ids(self) -> tuple[str, ...]:
         return tuple(o.id for o in self.obligations or self.results)
 
+    @property
+    def rests_on(self) -> tuple[Cited, ...]:
+        """The theorems and assumptions that its proof uses."""
+        return tuple(dict.fromkeys(cited for o in self.obligations or self.results for cited in o.rests_on))
+
+    @property
+    def omitted(self) -> tuple[str, ...]:
+        """The ids of its steps without a proof; its own id if it has no proof at all."""
+        steps = [r.step for r in self.results if isinstance(r.verdict, Omitted)]
+        return (*steps, *(o.step for o in self.obligations if o.omitted))
+
 
 @dataclass(frozen=True)
 class SelectedModule:
@@ -68,6 +80,8 @@ class SelectedModule:
     whole          all its obligations were selected.
     cited          theorems that were not selected, but on which selected ones depend (``session.cited``).
     contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.consistency``).
+    notes          by a theorem's id, the diagnostic about its assumptions.
+    unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
     """
 
     path: Path
@@ -83,6 +97,8 @@ class SelectedModule:
     cited: tuple[SelectedTheorem, ...] = ()
     snapshot: Snapshot | None = None
     contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
+    notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    unchanged: frozenset[str] = frozenset()
 
     @property
     def readable(self) -> bool:
@@ -159,11 +175,16 @@ Find = Callable[[Path, Sequence[Path]], "ModuleRecord | None"]
 
 
 def open_project(
-    texts: Sequence[str], folders: Folders, keywords: str | None = None, find: Find | None = None
+    texts: Sequence[str],
+    folders: Folders,
+    keywords: str | None = None,
+    find: Find | None = None,
+    last: Find | None = None,
 ) -> Project:
     """Read the modules that the selectors ``texts`` and ``-k keywords`` select.
 
     find  if given, modules whose record it returns are not read.
+    last  returns the record of an earlier text; the proofs that have not changed since are not read.
 
     Raises UsageProblem if an expression is malformed.
     """
@@ -176,7 +197,7 @@ def open_project(
             raise UsageProblem(
                 f"-k {keywords!r}: {error}", "words with and, or, not and parentheses"
             ) from None
-    project = open_files(find_modules(selectors, folders), test, find)
+    project = open_files(find_modules(selectors, folders), test, find, last=last)
     return replace(
         project, partial=test is not None or any(not isinstance(s, PathSelector) for s in selectors)
     )
@@ -187,13 +208,14 @@ def open_files(
     test: Callable[[str], bool] | None = None,
     find: Find | None = None,
     workspace: Workspace | None = None,
+    last: Find | None = None,
 ) -> Project:
     """Read the selected parts of the files.
 
     test       selects obligations by their ids.
     workspace  may have texts in place of files; by default, a new one reads them all from the disk.
     """
-    opener = _Opener(test, find, files.diagnostics)
+    opener = _Opener(test, find, files.diagnostics, last)
     if workspace is not None:
         opener.workspace = lambda: workspace
     modules = tuple(map(opener.open, files.files))
@@ -227,17 +249,21 @@ class _Opener:
     """
 
     def __init__(
-        self, test: Callable[[str], bool] | None, find: Find | None, diagnostics: Iterable[Diagnostic]
+        self,
+        test: Callable[[str], bool] | None,
+        find: Find | None,
+        diagnostics: Iterable[Diagnostic],
+        last: Find | None,
     ) -> None:
         self.used: set[str] = set()
         self.diagnostics = list(diagnostics)
         self.workspace = _lazy_workspace()
-        self._test, self._find = test, find
+        self._test, self._find, self._last = test, find, last
 
     def open(self, file: ModuleFile) -> SelectedModule:
         """The module with its selected parts."""
         record = self._find(file.path, file.roots) if self._find is not None else None
-        return self._read(file) if record is None else self._restore_module(file, record)
+        return self._restore_module(file, record) if record and record.whole else self._read(file)
 
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         self._report(record.diagnostics)
@@ -270,8 +296,12 @@ class _Opener:
         unread = SelectedModule(file.path, file.path.stem)
         try:
             snapshot = self.workspace().snapshot(file.path, file.roots)
-            made = {theorem.id: theorem.obligations for theorem in snapshot.theorems.values()}
-            self._report((*snapshot.diagnostics, *snapshot.warnings))
+            unchanged, notes = self._unchanged(file, snapshot.program)
+            changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
+            made = {theorem.id: theorem.obligations for theorem in changed}
+            self._report(
+                (*snapshot.refused, *(d for t in changed for d in t.diagnostics), *snapshot.warnings)
+            )
         except Exception as error:  # a defect here must not stop the other modules
             self.diagnostics.append(internal_error(error, f"while reading {file.path}"))
             return unread
@@ -281,11 +311,14 @@ class _Opener:
         names = [o.id for obligations in made.values() for o in obligations]
         chosen = self._choose_obligations(file, snapshot.outline, names)
         theorems = []
-        for name, obligations in made.items():
+        for name, theorem in snapshot.theorems.items():
+            if name in unchanged:
+                theorems.append(SelectedTheorem(theorem.outline, (), (), unchanged[name]))
+            obligations = made.get(name, ())
             kept = tuple(o for o in obligations if o.id in chosen)
             if kept:
                 left_out = tuple(o.step for o in obligations if o.id not in chosen)
-                theorems.append(SelectedTheorem(snapshot.theorems[name].outline, kept, left_out))
+                theorems.append(SelectedTheorem(theorem.outline, kept, left_out))
         return SelectedModule(
             file.path,
             program.main.name,
@@ -297,7 +330,24 @@ class _Opener:
             warnings=snapshot.warnings,
             whole=len(chosen) == len(names),
             snapshot=snapshot,
+            notes=notes,
+            unchanged=frozenset(unchanged),
         )
+
+    def _unchanged(
+        self, file: ModuleFile, program: Program | None
+    ) -> tuple[dict[str, tuple[Result, ...]], dict[str, Diagnostic]]:
+        """The results and notes of the proved theorems that have not changed since the last run, by id."""
+        from tlaverify.check.session.unchanged import theorem_keys
+
+        last = self._last(file.path, file.roots) if self._last and file.whole and not self._test else None
+        if last is None or program is None:
+            return {}, {}
+        same = {
+            n: last.results.get(n, ()) for n, key in theorem_keys(program).items() if last.keys.get(n) == key
+        }
+        proved = {name: own for name, own in same.items() if own and all(result.proved for result in own)}
+        return proved, {name: note for name, note in last.notes.items() if name in proved}
 
     def _choose_obligations(
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]

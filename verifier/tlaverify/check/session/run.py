@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
+from tlaverify.check.session.cited import in_citation_order
 from tlaverify.check.session.contexts import CODES, with_consistency
 from tlaverify.check.session.idle import with_idle_actions
 from tlaverify.check.session.project import Project, SelectedModule
@@ -72,8 +73,8 @@ def run_project(
     """
     observer = observer or Observer()
     started = time.perf_counter() if started is None else started
-    modules: dict[Path, ModuleRun] = {}
-    dependency_graph = DependencyGraph()
+    checked: list[SelectedModule] = []
+    by_path: dict[Path, dict[str, Result]] = {}
     diagnostics = list(project.diagnostics)
     halted = ""
     for batch in _batches(in_dependency_order([*project.cited, *project.modules])):
@@ -107,7 +108,9 @@ def run_project(
             raise AssertionError("two obligations have one id")
         if caches is not None and not cache_errors:
             caches.keep(batch, by_id, finished=not halted)
-        modules |= {m.path: _with_results(m, by_id, dependency_graph) for m in batch}
+        checked += batch
+        by_path |= {m.path: by_id for m in batch}
+    modules = _with_results(checked, by_path)
     return Run(
         tuple(modules[m.path] for m in project.modules),
         tuple(diagnostics),
@@ -182,27 +185,29 @@ def _shifted(result: Result, seconds: float) -> Result:
 
 
 def _with_results(
-    module: SelectedModule, results: Mapping[str, Result], dependency_graph: DependencyGraph
-) -> ModuleRun:
-    """The results of the module.  Unselected cited theorems are only added to ``dependency_graph``."""
-    selected = {t.outline.id for t in module.theorems}
-    theorems = []
-    for part in module.known:
-        theorem = TheoremRun(part.outline, tuple(results[name] for name in part.ids), part.left_out)
+    modules: Sequence[SelectedModule], results: Mapping[Path, Mapping[str, Result]]
+) -> dict[Path, ModuleRun]:
+    """The selected theorems of each module, with their results and dependencies."""
+    graph, theorems = DependencyGraph(), {}
+    for module, part in in_citation_order(modules):
+        theorem = TheoremRun(part.outline, tuple(results[module.path][n] for n in part.ids), part.left_out)
         absurd = module.contradictions.get(part.outline.id, ())
-        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, absurd))
-        if theorem.outline.id in selected:
-            theorems.append(theorem)
-    return ModuleRun(module.name, str(module.path), tuple(theorems), readable=module.readable)
+        theorems[module.path, part.outline.id] = replace(theorem, dependencies=graph.add(theorem, absurd))
+    runs = {}
+    for module in modules:
+        own = tuple(theorems[module.path, t.outline.id] for t in module.theorems)
+        runs[module.path] = ModuleRun(module.name, str(module.path), own, readable=module.readable)
+    return runs
 
 
 def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
-    """Sort the modules topologically by EXTENDS and INSTANCE, keeping the given order otherwise."""
+    """Sort the modules topologically by EXTENDS, INSTANCE and links, keeping the given order otherwise."""
     by_file = {os.path.realpath(m.path): m for m in modules}
     out: dict[str, SelectedModule] = {}
 
     def place(file: str, module: SelectedModule, around: frozenset[str]) -> None:
-        for used in map(os.path.realpath, module.files):
+        cited = dict.fromkeys(c.place.path for theorem in module.known for c in theorem.rests_on)
+        for used in map(os.path.realpath, (*module.files, *cited)):
             if used in by_file and used not in out and used not in around:
                 place(used, by_file[used], around | {used})
         out[file] = module

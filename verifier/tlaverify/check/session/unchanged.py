@@ -2,8 +2,14 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
+import os
+import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import accumulate
+from pathlib import Path
 
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit
 from tlaverify.language.syntax import ast
@@ -18,6 +24,39 @@ def unchanged_theorems(before: Program, now: Program) -> frozenset[str]:
     if _imported_modules(before) != _imported_modules(now):
         return frozenset()
     return frozenset(_unchanged(before.main, now.main))
+
+
+def theorem_keys(program: Program) -> dict[str, str]:
+    """Digests by which another process can tell that a theorem of the main module is unchanged, by id.
+
+    A digest covers all other files, the module's text without its other proofs, and the places of the units
+    up to the theorem.
+    """
+    main, text = program.main, program.main.source.text
+    if program.refused:
+        return {}
+    starts = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
+    proofs, rest, end = {}, [], 0
+    for theorem in main.theorems:
+        if theorem.node.proof is not None:
+            span = theorem.node.proof.span
+            begin = starts[span.line - 1] + span.column - 1
+            rest.append(text[end:begin])
+            end = starts[span.end_line - 1] + span.end_column - 1
+            proofs[theorem.id] = text[begin:end]
+    if any(
+        re.search(r"--(algorithm|fair)|BEGIN TRANSLATION|END TRANSLATION|options", p) for p in proofs.values()
+    ):
+        return {}  # a comment in a proof may be input for the PlusCal translator
+    others = [(str(path), state) for path, state in program.states.items() if path != Path(main.path)]
+    before = hashlib.sha256(json.dumps([others, os.path.realpath(main.path), *rest, text[end:]]).encode())
+    keys = {}
+    for unit in main.units:
+        before.update(f" {unit.place.line}:{unit.place.column}".encode())
+        if isinstance(unit, TheoremUnit) and unit.id in proofs:
+            own = json.dumps([before.hexdigest(), proofs[unit.id]])
+            keys[f"{main.name}!{unit.id}"] = hashlib.sha256(own.encode()).hexdigest()
+    return keys
 
 
 def _imported_modules(program: Program) -> dict[str, ModuleInfo]:

@@ -21,6 +21,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.binders import map_body
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
@@ -104,9 +105,10 @@ def context_of_assumptions(around: Obligation, facts: Sequence[Hypothesis], name
     """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``."""
     if not facts:
         return None
+    used = (s for term in terms_of(h.statement for h in facts) for s in symbols_in(term, around.definitions))
     alone = replace(
         around,
-        visible=frozenset(around.definitions),
+        visible=frozenset(s for s in used if s in around.definitions),
         hidden=(),
         around=(),
         backends=frozenset(),

@@ -42,7 +42,7 @@ class Advice:
         modules = self._caches.modules
 
         def find(path: Path, roots: Sequence[Path]) -> ModuleRecord:
-            if (record := modules.find(path, roots)) is None:
+            if (record := modules.find(path, roots)) is None or not record.whole:
                 raise _Changed
             return record
 

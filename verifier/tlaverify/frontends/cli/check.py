@@ -10,7 +10,7 @@ from tlaverify.frontends.cli.flags import RunFlags
 
 def verify_all(selectors: Sequence[str], flags: RunFlags) -> int:
     """Check all proofs and TLC models of the project."""
-    return _check(selectors, flags, with_cited=True)
+    return _check(selectors, flags)
 
 
 def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
@@ -21,10 +21,10 @@ def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
     """
     if not selectors and flags.keywords is None and flags.config is None:
         raise UsageProblem("nothing is selected", "name a file, a folder or a theorem, or run `verify all`")
-    return _check(selectors, flags, with_cited=False)
+    return _check(selectors, flags)
 
 
-def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
+def _check(selectors: Sequence[str], flags: RunFlags) -> int:
     from tlaverify.frontends.cli.check_run import run_checks
     from tlaverify.frontends.cli.config import read_settings
 
@@ -35,4 +35,4 @@ def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
     flags.require_one_task()
     only = "models" if flags.simulate or flags.reach else flags.only
     settings = read_settings(flags.settings())
-    return run_checks(selectors, flags, settings, flags.reports or (), with_cited, only=only)
+    return run_checks(selectors, flags, settings, flags.reports or (), only=only)

@@ -16,7 +16,7 @@ from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.caching import Caches
-from tlaverify.check.session.cited import Verdicts, add_cited
+from tlaverify.check.session.cited import add_cited, in_citation_order
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
 from tlaverify.check.session.find_modules import unmatched_diagnostics
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
@@ -53,7 +53,6 @@ def run_checks(
     flags: Flags,
     settings: Settings,
     reports: Sequence[Path] = (),
-    with_cited: bool = False,
     *,
     only: str | None = None,
     with_remarks: bool = False,
@@ -62,8 +61,6 @@ def run_checks(
 
     texts       the selectors; if empty, everything in the configured paths, or else in the working directory.
     reports     the report files; their extensions determine the formats.
-    with_cited  whether to prove also the cited theorems of other modules.  If not, their cached results are
-                used.
     only        "proofs" or "models"; None for both.
     with_remarks  whether warnings and notes are printed even in quiet mode.
     """
@@ -83,18 +80,20 @@ def run_checks(
     caches = caches_of(settings, options, console)
     proofs, files, unmatched, with_models = _select(texts, flags, settings, only)
     with cached_workers(options, caches) as pool:
-        known = None if with_cited and flags.keywords is None else _verdicts(caches)
+        records = None if confirms else caches
+        last = records.modules.last if records and not settings.recheck else None
 
         def opened(find: Find) -> Project:
             if proofs is None:
                 return Project((), partial=True)
-            return add_cited(open_project(proofs, settings.folders, flags.keywords, find=find), find, known)
+            selected = open_project(proofs, settings.folders, flags.keywords, find, last)
+            return add_cited(selected, None if records is None else records.modules.find)
 
-        advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *(proofs or ())))
+        advice = Advice(caches, (str(Path.cwd()), flags.keywords or "", *(proofs or ())))
         readers = settings.output_format in ("text", "json")
-        plain = readers and known is None and not (confirms or settings.fail_fast)
+        plain = readers and not (confirms or settings.fail_fast)
         unchanged = advice.unchanged(opened) if plain and proofs is not None else None
-        project = unchanged or opened(_make_finder(None if confirms else caches, pool))
+        project = unchanged or opened(_make_finder(records, pool))
         project = _accept_selectors(project, with_models)
         project = _with_selection_errors(project, flags.keywords, only, files, unmatched)
         console.diagnostics(project.diagnostics)
@@ -215,11 +214,6 @@ def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
     return find
 
 
-def _verdicts(caches: Caches | None) -> Verdicts:
-    """Look up the cached results of single obligations."""
-    return (lambda path, obligations: {}) if caches is None else caches.modules.verdicts
-
-
 def _with_selection_errors(
     project: Project,
     keywords: str | None,
@@ -319,9 +313,9 @@ def _progress(
     dependency_graph: DependencyGraph,
     folded: bool,
 ) -> Progress:
+    runs = {m.path: ModuleRun(m.name, str(m.path)) for m in batch}
     plan: Plan = [
-        (ModuleRun(m.name, str(m.path)), [(TheoremRun(t.outline, (), t.left_out), t.ids) for t in m.known])
-        for m in batch
+        (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)]) for m, t in in_citation_order(batch)
     ]
     goal = goals(batch)
     outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 class ExplainFlags(ProofFlags):
     """The flags of ``verify explain``."""
 
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Print more than one screen.")] = False
     itf: Annotated[
         Path | None,
         typer.Option("--itf", metavar="FILE", help="Write the first counterexample as an ITF trace."),
@@ -58,7 +59,12 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     settings, console, project = open_selected(selectors, flags, example)
     width = min(console.width or _WIDTH, _MAX_WIDTH)
     shown = ShownFindings(
-        console, project, width, settings.quiet, lambda one: _write_files(flags, [one], console)
+        console,
+        project,
+        width,
+        settings.quiet,
+        lambda one: _write_files(flags, [one], console),
+        verbose=flags.verbose,
     )
     options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
     with WorkerPool(options) as pool, console.during(""):

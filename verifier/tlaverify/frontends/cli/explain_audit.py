@@ -28,7 +28,7 @@ class AuditFlags(ProofFlags):
         typer.Option(
             metavar="KINDS",
             help="Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
-            "(or unchecked), unproved, unchecked, ptl; comma-separated.",
+            "(or unchecked), unproved, unchecked, link, ptl; comma-separated.",
         ),
     ] = None
 

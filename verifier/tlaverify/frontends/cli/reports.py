@@ -44,7 +44,7 @@ def formats_of(files: Sequence[Path], endings: Mapping[str, str] = ENDINGS) -> l
 
 def sequents_of(project: Project, settings: Settings) -> Mapping[str, Obligation]:
     """The obligations by id; modules with cached results are read for this."""
-    cached = [str(m.path) for m in project.modules if m.record is not None]
+    cached = [str(m.path) for m in project.modules if m.record is not None or m.unchanged]
     read = open_project(cached, settings.folders).obligations if cached else []
     return {o.id: o for o in (*project.obligations, *read)}
 

@@ -8,6 +8,7 @@ from enum import StrEnum
 from pathlib import Path
 
 from tlaverify.check.audit.dependencies import DependencyGraph, OpenFact
+from tlaverify.check.session.cited import in_citation_order
 from tlaverify.check.session.project import SelectedModule, SelectedTheorem
 from tlaverify.check.session.snapshot import Snapshot, TheoremSnapshot
 from tlaverify.explain.citations.missing import MissingCitations
@@ -170,10 +171,8 @@ class States:
         renamed  obligations whose results are stored under their first digests.
         """
         dependency_graph = DependencyGraph()
-        for module in cited:
-            for theorem in module.known:
-                absurd = module.contradictions.get(theorem.outline.id, ())
-                dependency_graph.add(theorem, absurd)
+        for module, theorem in in_citation_order(cited):
+            dependency_graph.add(theorem, module.contradictions.get(theorem.outline.id, ()))
         proofs, theorems = {}, []
         for name, proof in snapshot.theorems.items():
             if proof.obligations:

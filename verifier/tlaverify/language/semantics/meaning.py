@@ -34,6 +34,13 @@ def statement_digest(statement: Term | Sequent, lookup: _Lookup) -> str:
     return writer.digest()
 
 
+def exact_digest(statement: Term | Sequent, lookup: _Lookup) -> str:
+    """Like ``statement_digest``, for a verdict to rest on: it has all 256 bits, and ignores no string."""
+    writer = _Writer(lookup, exact=True)
+    writer.statement(statement, {})
+    return writer.digest()
+
+
 def obligation_digest(obligation: Obligation) -> str:
     """The digest of an obligation's usable facts, its goal, and the definitions that may be expanded.
 
@@ -69,7 +76,8 @@ class _Writer:
     defined   the defined symbols found so far, with their numbers.
     """
 
-    def __init__(self, lookup: _Lookup) -> None:
+    def __init__(self, lookup: _Lookup, *, exact: bool = False) -> None:
+        self._exact: Final = exact
         self._lookup: Final = lookup
         self._out: Final[list[str]] = []
         self.defined: Final[dict[Symbol, int]] = {}
@@ -86,7 +94,7 @@ class _Writer:
         while self._queue:
             self.definition(self._queue.pop(0))
         text = json.dumps(self._out, ensure_ascii=True)
-        return hashlib.sha256(text.encode()).hexdigest()[:DIGITS]
+        return hashlib.sha256(text.encode()).hexdigest()[: None if self._exact else DIGITS]
 
     def statement(self, statement: Term | Sequent, levels: _Levels) -> None:
         """Write a formula or an ASSUME/PROVE, with an end mark."""
@@ -100,6 +108,8 @@ class _Writer:
                 self.put(f"new {symbol.kind.value} {symbol.arity} {int(symbol.level)}")
                 if element.domain is not None:
                     self.term(element.domain, levels)
+                elif self._exact:
+                    self.put("no domain")
                 levels = _more(levels, (symbol,))
             else:
                 self.statement(element, levels)
@@ -117,7 +127,7 @@ class _Writer:
         match term:
             case Apply():
                 self.put(f"{self._symbol(term.op, levels)} ({len(term.args)}")
-                for argument in term.args and _without_position(term):
+                for argument in term.args if self._exact else _without_position(term):
                     self.term(argument, levels)
             case Num():
                 self.put(f"# {term.value}")

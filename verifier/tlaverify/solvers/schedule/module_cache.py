@@ -20,7 +20,7 @@ from typing import Any, Final
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
-from tlaverify.kernel.verdict import Proved, Refuted, Unknown, Verdict, restore, seal, verdict_on
+from tlaverify.kernel.verdict import Omitted, Proved, Refuted, Unknown, Verdict, restore, seal, verdict_on
 from tlaverify.language.semantics.files import Files, state_of
 from tlaverify.solvers.schedule.identity import options_identity, program_identity
 from tlaverify.solvers.schedule.options import Options
@@ -73,12 +73,29 @@ class ModuleCache:
             return None
         try:
             states = {Path(text): self._state(Path(text)) for text in json.loads(listed)}
-            key = _key(identity, path, roots, states)
+        except (ValueError, TypeError):
+            return None
+        return self.find_exactly(path, roots, states)
+
+    def find_exactly(
+        self, path: Path, roots: Sequence[Path], states: Mapping[Path, str]
+    ) -> ModuleRecord | None:
+        """The record of the module for these states of its files."""
+        key = _key(self._run_identity(), path, roots, states)
+        try:
             text = self._cache.get_document(f"module {key}")
             if text is not None:
                 self._keys[path] = key
             return None if text is None else unpack(text, key)
         except (ValueError, TypeError):
+            return None
+
+    def last(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        """The last record of the whole module.  Only results whose ``keys`` are unchanged may be used."""
+        key = self._cache.get_document(_last_key(self._run_identity(), path, roots))
+        try:
+            return unpack(self._cache.get_document(f"module {key}") or "", key or "")
+        except ValueError:
             return None
 
     def keep(
@@ -99,6 +116,8 @@ class ModuleCache:
             return
         self._keys[path] = key
         self._cache.put_document(f"module {key}", text)
+        if record.whole:
+            self._cache.put_document(_last_key(identity, path, roots), key)
         self._cache.put_document(
             _list_key(identity, path, roots, state), json.dumps([str(p) for p in states])
         )
@@ -169,7 +188,7 @@ class ModuleCache:
         self,
         path: Path,
         states: Mapping[Path, str],
-        obligations: Iterable[Obligation],
+        obligations: Iterable[Obligation | Result],
         results: Mapping[str, Result],
     ) -> None:
         """Store the outcome of all obligations of the module in ``path``, for ``whole``.
@@ -321,12 +340,12 @@ def _whole_key(identity: str, path: Path) -> str:
     return f"whole {_hash([identity, os.path.realpath(path)])}"
 
 
-def _last_verdict(obligation: Obligation, result: Result | None) -> list[object]:
+def _last_verdict(obligation: Obligation | Result, result: Result | None) -> list[object]:
     """A ``LastVerdict`` as plain values, with the digest of the statement."""
     verdict = None if result is None else result.verdict
-    if obligation.omitted:
+    if isinstance(verdict, Omitted) or (isinstance(obligation, Obligation) and obligation.omitted):
         word = "omitted"
-    elif obligation.refused:
+    elif isinstance(obligation, Obligation) and obligation.refused:
         word = "failed"
     elif verdict is None:
         word = ""
@@ -375,10 +394,11 @@ def _verdict_from(obligation: Obligation, stored: object, key: str) -> Verdict |
 
 
 def _result_from(obligation: Obligation, stored: object, key: str) -> Result | None:
+    if (proved := restore(stored, obligation.id, key)) is not None:
+        kept = Attempt("kept", proved.encoding, proved.solver, cached=True)
+        result = result_for(obligation, proved, (kept,))  # an error if the statement has changed
+        return result if result.proved else None
     verdict = _verdict_from(obligation, stored, key)
-    if isinstance(verdict, Proved):
-        kept = Attempt("kept", verdict.encoding, verdict.solver, cached=True)
-        return result_for(obligation, verdict, (kept,))
     if isinstance(verdict, Unknown) and isinstance(stored, dict):
         try:
             reason, budget, seconds, packed, parts = stored["told"]
@@ -399,6 +419,10 @@ def _statement(obligation: Obligation) -> str:
 
 def _list_key(identity: str, path: Path, roots: Sequence[Path], state: str) -> str:
     return f"files {_hash([identity, str(path), _roots(roots), state])}"
+
+
+def _last_key(identity: str, path: Path, roots: Sequence[Path]) -> str:
+    return f"last {_hash([identity, str(path), _roots(roots)])}"
 
 
 def _key(identity: str, path: Path, roots: Sequence[Path], states: Mapping[Path, str]) -> str:

@@ -11,7 +11,8 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any, Final, cast
+from dataclasses import field
+from typing import Any, Final, NamedTuple, cast
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
@@ -33,17 +34,38 @@ from tlaverify.solvers.schedule.cache import is_cacheable
 from tlaverify.solvers.schedule.result import Attempt, Parts, Result
 from tlaverify.solvers.schedule.sqlite_cache import pack_outcome, unpack_outcome
 
-FORMAT: Final = 5
+FORMAT: Final = 6
+
+
+class Assumption(NamedTuple):
+    """An ASSUME or AXIOM with the digest of its meaning; ``library``: it is in the package library."""
+
+    digest: str
+    place: Place
+    library: bool
+
+
+class Meanings(NamedTuple):
+    """The digests of a module's theorems by id, and the assumptions that apply to it (``session.links``)."""
+
+    theorems: Mapping[str, str]
+    assumptions: tuple[Assumption, ...]
+
+
+_NO_MEANINGS: Final = Meanings({}, ())
 
 
 @dataclass(frozen=True, slots=True)
 class ModuleRecord:
-    """The results of a run of a whole module.
+    """The results of a run of a module.
 
     outlines     all its theorems and module-level USEs; ``results`` has their results by the outline's id.
     diagnostics  warnings about its text.
     goals        the goals of the unproved obligations as text, by the obligation's id.
     files        the module files that were read, except the package library.
+    whole        false if ``results`` has only the theorems that other modules have cited.
+    keys         by id, what each theorem's obligations depend on (``session.unchanged.theorem_keys``).
+    notes        by id, the notes about theorems whose assumptions could not be decided.
     """
 
     name: str
@@ -52,6 +74,10 @@ class ModuleRecord:
     diagnostics: tuple[Diagnostic, ...]
     goals: Mapping[str, str]
     files: tuple[str, ...] = ()
+    meanings: Meanings = _NO_MEANINGS
+    whole: bool = True
+    keys: Mapping[str, str] = field(default_factory=dict)
+    notes: Mapping[str, Diagnostic] = field(default_factory=dict)
 
 
 def is_reproducible(result: Result) -> bool:
@@ -107,6 +133,11 @@ def pack(record: ModuleRecord, key: str) -> str:
             "diagnostics": [_diagnostic(d) for d in record.diagnostics],
             "goals": record.goals,
             "files": record.files,
+            "theorems": record.meanings.theorems,
+            "assumptions": [[a.digest, _place(a.place), a.library] for a in record.meanings.assumptions],
+            "whole": record.whole,
+            "keys": record.keys,
+            "notes": {name: _diagnostic(note) for name, note in record.notes.items()},
         },
         default=plain,
     )
@@ -125,6 +156,7 @@ def unpack(text: str, key: str) -> ModuleRecord:
         cited = [
             Cited(str(name), str(kind), str(fact), _to_place(at)) for name, kind, fact, at in data["cited"]
         ]
+        assumed = (Assumption(digest, _to_place(at), library) for digest, at, library in data["assumptions"])
         return ModuleRecord(
             name=str(data["name"]),
             outlines=tuple(_to_outline(o) for o in data["outlines"]),
@@ -134,6 +166,10 @@ def unpack(text: str, key: str) -> ModuleRecord:
             diagnostics=tuple(_to_diagnostic(d) for d in data["diagnostics"]),
             goals={str(name): str(goal) for name, goal in data["goals"].items()},
             files=tuple(str(path) for path in data["files"]),
+            meanings=Meanings(data["theorems"], tuple(assumed)),
+            whole=bool(data["whole"]),
+            keys=dict(data["keys"]),
+            notes={name: _to_diagnostic(note) for name, note in data["notes"].items()},
         )
     except (KeyError, TypeError, AttributeError, IndexError) as problem:
         raise ValueError(f"not a record: {problem}") from problem

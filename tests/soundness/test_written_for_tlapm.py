@@ -1,0 +1,160 @@
+"""Projects in the style of tlapm's users pass unchanged, and their false twins do not."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+DATA = Path(__file__).parent.parent / "data/written_for_tlapm"
+Output = pytest.CaptureFixture[str]
+
+
+def verify(*arguments: str) -> int:
+    return run([*arguments, "--cache-dir", ".cache", "-j", "1", "--budget", "0.1"])
+
+
+def write(**modules: str) -> None:
+    for name, body in modules.items():
+        Path(f"{name}.tla").write_text(f"---- MODULE {name} ----\n{body}\n====\n", encoding="utf-8")
+
+
+@pytest.fixture(autouse=True)
+def _in_a_new_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("folder", "argument", "code", "words"),
+    [
+        ("stated-apart", ".", 0, "5 theorems"),
+        ("stated-apart", "TankSafety.tla", 0, "1 theorem"),
+        ("proved-by-name", ".", 0, ""),
+        ("cited-not-checked", "Tower.tla", 0, ""),
+        ("old-library", "Journal.tla", 0, ""),
+        ("infinite-constant", "Register.tla", 0, ""),
+        ("ptl-lemma-with-new", "Votes.tla", 0, ""),
+        ("side-condition", "Guests.tla", 11, "FS_Subset needs IsFiniteSet(Guest)"),
+        ("short-sequences", "Packets.tla", 0, ""),
+        ("equal-arguments", "Wages.tla", 0, ""),
+        ("some-function", "Desks.tla", 0, ""),
+        ("bare-name", "Heavier", 0, ""),
+    ],
+)
+def test_project(folder: str, argument: str, code: int, words: str, capsys: Output) -> None:
+    shutil.copytree(DATA / folder, ".", dirs_exist_ok=True)
+    for _ in ("cold", "cached"):
+        assert verify("check", argument) == code
+        assert words in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("stated", "proved", "code"),
+    [
+        ("D == 1 THEOREM T == D = 1", "E == 1 THEOREM U == E = 1 BY DEF E", 0),
+        ("D == 2 THEOREM T == D = 1", "D == 1 THEOREM T == D = 1 BY DEF D", 11),
+        ("CONSTANT c ASSUME c THEOREM T == c", "CONSTANT c ASSUME A == c THEOREM T == c BY A", 0),
+        ("CONSTANT c THEOREM T == c = c", "EXTENDS X ASSUME A == c THEOREM T OBVIOUS", 0),
+        ("CONSTANT c THEOREM T == c", "EXTENDS X ASSUME A == c THEOREM T BY A", 11),
+        ("CONSTANT c THEOREM T == c", "CONSTANT c AXIOM c THEOREM T == c BY c", 11),
+        ("CONSTANT c THEOREM T == c", "EXTENDS X ASSUME A == c LEMMA L == ~~c BY A THEOREM T BY L", 11),
+        ("CONSTANT c THEOREM T == c", "EXTENDS X ASSUME A == c USE A THEOREM T OBVIOUS", 11),
+        ("CONSTANT c, d ASSUME d THEOREM T == c", "CONSTANT c ASSUME A == c THEOREM T == c BY A", 11),
+        ("VARIABLE c THEOREM T == c' = c", "CONSTANT c THEOREM T == c' = c OBVIOUS", 11),
+        ("THEOREM T == FALSE", "EXTENDS X THEOREM T BY T", 11),
+        ("THEOREM T == 1 = 2 THEOREM U == 2 = 1", "EXTENDS X THEOREM T BY U THEOREM U BY T", 11),
+        ("THEOREM T == 1 = 1 THEOREM U == 2 = 2", "EXTENDS X THEOREM T BY U THEOREM U OBVIOUS", 0),
+        ("THEOREM T == FALSE", "THEOREM T == FALSE OBVIOUS", 11),
+        ("THEOREM T == FALSE", "THEOREM T == FALSE <1>1. FALSE <1> QED BY <1>1", 11),
+        (
+            "THEOREM T == ASSUME NEW S, NEW x \\in S PROVE S",
+            "THEOREM T == ASSUME NEW S, NEW x, S PROVE S OBVIOUS",
+            11,
+        ),
+        ("THEOREM T == ASSUME 1 = 2 PROVE 1 = 3", "THEOREM T == ASSUME 1 = 2 PROVE 1 = 3 OBVIOUS", 10),
+    ],
+)
+def test_link(stated: str, proved: str, code: int) -> None:
+    write(X=stated, X_proofs=proved)
+    assert [verify("check", "X.tla") for _ in ("cold", "cached")] == [code, code]
+
+
+def test_a_second_link_does_not_hide_an_assumption() -> None:
+    write(
+        X="CONSTANT c THEOREM T == c",
+        X_proofs="EXTENDS Y THEOREM T == c BY L",
+        Y="CONSTANT c ASSUME c LEMMA L == ~~c",
+        Y_proofs="CONSTANT c ASSUME A == c LEMMA L == ~~c BY A",
+    )
+    assert (verify("check", "X_proofs.tla"), verify("check", "X.tla")) == (0, 11)
+
+
+def test_a_link_is_shown_and_ends_with_its_proof(capsys: Output) -> None:
+    write(X="THEOREM T == 1 = 1", X_proofs="THEOREM T == 1 = 1 OBVIOUS")
+    assert verify("check", "X.tla") == verify("explain", "--audit", "X.tla") == 0
+    assert "link X_proofs!T" in " ".join(capsys.readouterr().out.split())
+    assert verify("ledger", "update", "X.tla") == verify("ledger", "check", "X.tla") == 0
+    assert "link X_proofs!T" in next(Path().rglob("X.json")).read_text(encoding="utf-8")
+    write(X_proofs="THEOREM T == 2 = 2 OBVIOUS")
+    assert verify("check", "X.tla") == 11
+    assert verify("ledger", "check", "X.tla") != 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "code"),
+    [
+        ("BY DEF D", "BY TRUE\n\n DEF D", 0),
+        ("BY DEF D", "OBVIOUS", 11),
+        ("BY L", "OBVIOUS", 11),
+        ("D == 1", "D == 2", 10),
+        ("E == 1", "E == 2", 10),
+        ("USE DEF E", "USE DEF F", 11),
+    ],
+)
+def test_an_edit_reaches_the_theorems_that_it_affects(old: str, new: str, code: int) -> None:
+    texts = {
+        "B": "E == 1 F == 1",
+        "X": "EXTENDS B\nD == 1\nUSE DEF E\nLEMMA L == D = 1 BY DEF D\nLEMMA M == D = E BY L",
+    }
+    write(**texts)
+    assert verify("check", "X.tla") == 0
+    write(**{name: text.replace(old, new) for name, text in texts.items()})
+    assert verify("check", "X.tla") == code
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("THEOREM FALSE => TRUE => FALSE OBVIOUS", 0),
+        ("THEOREM FALSE /\\ TRUE \\/ TRUE OBVIOUS", 0),
+        ("THEOREM TRUE \\/ TRUE /\\ FALSE OBVIOUS", 10),
+        ("VARIABLE x THEOREM [TRUE]_x /\\ ([]x => <>x) OBVIOUS", 0),
+        ("VARIABLE x THEOREM x' = x => [][FALSE]_x OBVIOUS", 11),
+        ("D == FALSE => TRUE => FALSE", 4),
+    ],
+)
+def test_a_theorem_is_read_as_tlapm_reads_it(text: str, code: int, capsys: Output) -> None:
+    write(X=text)
+    assert verify("check", "X.tla") == code
+    assert code == 4 or "SANY and TLC reject it" in capsys.readouterr().err
+
+
+def test_explain_begins_with_the_missing_premise(capsys: Output) -> None:
+    write(
+        X="EXTENDS FiniteSets CONSTANT S\n"
+        "LEMMA Small == ASSUME NEW A, NEW B, IsFiniteSet(A) PROVE IsFiniteSet(A \\cap B) OBVIOUS\n"
+        "THEOREM T == \\A R : IsFiniteSet(S \\cap R) BY Small"
+    )
+    assert run(["explain", "X!T", "-j", "1", "--budget", "0.1"]) == 11
+    assert "Small needs IsFiniteSet(S)" in "".join(capsys.readouterr().out.splitlines()[:5])
+
+
+def test_explain_fits_on_a_screen(capsys: Output) -> None:
+    write(X="\n".join(f"THEOREM 0 = {n + 1} OBVIOUS" for n in range(8)))
+    for flags, fits in (((), True), (("-v",), False)):
+        assert run(["explain", "X.tla", "-j", "1", *flags]) == 10
+        assert (len(capsys.readouterr().out.splitlines()) <= 40) == fits

@@ -1,0 +1,53 @@
+"""Try variants of failed steps for advice, within one budget for all tries."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.portfolio import load_portfolio, probing
+from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+_CACHE_KIND: Final = "tries"
+_AT_ONCE: Final = 4
+"""The number of tries between two looks at the budget.  It must not depend on the number of workers."""
+
+
+class Trials:
+    """Tells which obligations quick queries prove.  Once the budget is spent, it proves nothing.
+
+    share   the budget, as a multiple of that of one step.
+    memory  has earlier answers.  They are charged again, so that advice does not depend on the cache.
+    """
+
+    def __init__(
+        self, options: Options, pool: WorkerPool, share: float, memory: ModuleCache | None = None
+    ) -> None:
+        self._options, self._pool, self._memory = probing(options), pool, memory
+        self._left = share * options.budget * load_portfolio(options.portfolio).total
+
+    def __call__(self, tries: Sequence[Obligation]) -> list[bool]:
+        """Raises KeyboardInterrupt."""
+        answers: list[bool] = []
+        while len(answers) < len(tries) and self._left > 0:
+            for proved, work in self._ask(tries[len(answers) : len(answers) + _AT_ONCE]):
+                answers.append(bool(proved))
+                self._left -= 0.0 if proved else work
+        return answers + [False] * (len(tries) - len(answers))
+
+    def _ask(self, tries: Sequence[Obligation]) -> list[list[float]]:
+        """Whether each try is proved, and its work in nominal seconds."""
+        memory, path = self._memory, Path(tries[0].place.path)
+        known = [None for _ in tries] if memory is None else memory.recall(_CACHE_KIND, path, tries)
+        new = [o for o, before in zip(tries, known, strict=True) if not isinstance(before, list)]
+        answers = (
+            [[r.proved, r.work] for r in run_or_raise(new, self._options, pool=self._pool)] if new else []
+        )
+        if memory is not None and new:
+            memory.remember(_CACHE_KIND, path, zip(new, answers, strict=True))
+        return [before if isinstance(before, list) else answers.pop(0) for before in known]
