@@ -21,7 +21,7 @@ from tlaverify.solvers.request import (
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
 _RLIMIT = re.compile(r"\(:rlimit\s+(\d+)\)")
-_QUERIES_PER_CONTEXT: Final = 10
+_QUERIES_PER_CONTEXT: Final = 20
 """The number of queries that share a context: with more, the context grows, and the queries get slower."""
 _LOGIC: Final = "(set-logic ALL)"
 _REASON = re.compile(r'\(:reason-unknown\s+"(.*)"\)', re.DOTALL)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import takewhile
@@ -25,15 +25,15 @@ class ProofFiles:
         self._names: Final = cache(_names_in)
         self._files: Final = cache(_files_in)
 
-    def candidates(self, path: Path, roots: Sequence[Path], theorem: str) -> list[Path]:
+    def candidates(self, path: Path, roots: Sequence[Path], theorem: str) -> Iterator[Path]:
         """The files with proofs that name the theorem or its module in ``path``, the likeliest first."""
         near = (file for folder in (path.parent, *roots) for file in self._files(folder))
-        found = []
-        for file in dict.fromkeys((*near, *self._selected)):
+        files = list(dict.fromkeys((*near, *self._selected)))
+        files.sort(key=lambda file: -sum(takewhile(bool, map(str.__eq__, file.stem, path.stem))))
+        for file in files:
             names = self._names(file)
             if names is not None and (file.stem.startswith(path.stem) or names & {theorem, path.stem}):
-                found.append(file)
-        return sorted(found, key=lambda file: -sum(takewhile(bool, map(str.__eq__, file.stem, path.stem))))
+                yield file
 
 
 def _files_in(folder: Path) -> list[Path]:

@@ -61,7 +61,7 @@ class Chains(Reader):
                 elements.append(self.expression(item))
             else:
                 todo.extend(reversed(flatten(self, item)))
-        if _depth(elements) > MAX_CHAIN:
+        if len(elements) > MAX_CHAIN and _depth(elements) > MAX_CHAIN:
             self.fail(
                 "nesting",
                 f"more than {MAX_CHAIN} operators are chained here",

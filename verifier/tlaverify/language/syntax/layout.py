@@ -52,6 +52,8 @@ class Insertions:
 
     def original(self, offset: int) -> int:
         """Map an offset in the new text to the old one."""
+        if not self.at:
+            return offset
         grown = 0
         for at, text in zip(self.at, self.texts, strict=True):
             if offset <= at + grown:

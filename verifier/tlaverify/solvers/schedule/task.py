@@ -318,6 +318,8 @@ class PortfolioRun:
         return verdict
 
     def _smt(self, step: Pass) -> Verdict | None:
+        if self._seconds_for(step) is None:  # no query would be asked, so none is written
+            return None
         return self._ask_all(step, self._queries(step).queries)
 
     def _ask_all(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
@@ -342,14 +344,19 @@ class PortfolioRun:
             return self.settled[mark]
         return None if self._was_tried(step, query, mark) else self._run(step, query, mark)
 
-    def _run(self, step: Pass, query: Query, mark: str) -> tuple[Outcome, int] | None:
-        """Give one query to the pass's solver."""
+    def _seconds_for(self, step: Pass) -> float | None:
+        """The nominal seconds for the next query of the pass; None if too few are left."""
         left = self.tools.plan.portfolio.total - self.spent - self.written
         if not self.spent:  # the first query is run, whatever its length
             left = max(left, min(step.budget, _MIN_BUDGET))
         if left < min(step.budget, _MIN_BUDGET):  # a pass with a small budget of its own still runs
             return None
-        seconds = min(step.budget, left)
+        return min(step.budget, left)
+
+    def _run(self, step: Pass, query: Query, mark: str) -> tuple[Outcome, int] | None:
+        """Give one query to the pass's solver."""
+        if (seconds := self._seconds_for(step)) is None:
+            return None
         units = self.tools.plan.drivers[step.solver].units(seconds)
         before = self.asked.get((mark, step.solver, step.options, step.seed))
         if before is not None and (before == 0 or before >= units):
