@@ -20,7 +20,18 @@ from tlaverify.encodings.named import is_written_out
 from tlaverify.kernel import rules
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 
 _FORMS: Final = ("Seq", "[->]", "SUBSET", "\\X")
 _MAX_MATCHES: Final = 4
@@ -32,7 +43,7 @@ def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
 
     They are instantiated with sets that occur in the sequent, and follow from the hypotheses.
     """
-    subsets = _for_subsets(hypotheses, goal)
+    subsets = [*_for_subsets(hypotheses, goal), *_for_singletons(hypotheses, goal)]
     sought = [h for h in hypotheses if any(_patterns(h))]
     if not sought:
         return subsets
@@ -63,6 +74,26 @@ def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not _is_function(t))
     made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _MAX_SUBSETS))
     return new_facts(made, hypotheses)
+
+
+def _for_singletons(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
+    """Instances of ``\\A x : P({x})`` for the elements of enumerations, because ``{a, b}`` may be ``{a}``."""
+    over = []
+    for h in hypotheses:
+        bounds, conclusion = rules.prefix(h)
+        if (
+            len(bounds) == 1
+            and bounds[0].domain is None
+            and builtin("{}", ref(bounds[0].symbol)) in subterms(conclusion)
+        ):
+            over.append(rules.assume(h))
+    if not over:
+        return []
+    parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
+    elements = dict.fromkeys(e for t in parts if is_builtin(t, "{}") and not t.free for e in t.args)
+    return new_facts(
+        (rules.instantiate(h, [e]) for h in over for e in islice(elements, _MAX_MATCHES)), hypotheses
+    )
 
 
 def _is_function(t: Term) -> bool:

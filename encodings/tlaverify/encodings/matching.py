@@ -188,7 +188,9 @@ def _matching_values(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_
     out: list[_Values] = []
     for variables, conclusion in stages:
         sides = conclusion.args if is_builtin(conclusion, "<=>") else ()
-        for part in dict.fromkeys((conclusion, *conjuncts(conclusion), *sides)):
+        for part in dict.fromkeys(
+            (conclusion, *conjuncts(conclusion), *sides, *(p for s in sides for p in conjuncts(s)))
+        ):
             for goal in sought:
                 values = match(part, goal, variables, {})
                 if values and values not in out:

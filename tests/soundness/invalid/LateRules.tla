@@ -1,6 +1,6 @@
 ---- MODULE LateRules ----
 \* Instances in temporal steps, the fairness of instances, operator arguments, and sets of functions.
-EXTENDS Integers, Sequences, TLAPS
+EXTENDS FiniteSets, Integers, Sequences, TLAPS
 CONSTANTS S, T, P(_)
 VARIABLES x, y
 ---- MODULE Lamp ----
@@ -45,6 +45,12 @@ THEOREM OtherArgument == At(LAMBDA d : d, 1) = At(LAMBDA d : d, 2) OBVIOUS
 THEOREM NoFunction == [S -> T] # {} OBVIOUS
 \* The empty sequence is in [1..-1 -> S].
 THEOREM Negative == \A s \in UNION {[1..n -> S] : n \in {-1}} : Len(s) = -1 OBVIOUS
+\* S and T may differ.
+THEOREM NoSingleton == (\A e : P({e})) => P({S, T}) OBVIOUS
+\* The rest of x may be infinite.
+THEOREM NotCovered == IsFiniteSet(S) /\ IsFiniteSet(T) /\ x \cap S \subseteq T => IsFiniteSet(x) OBVIOUS
+\* x may be Nat.
+THEOREM NotOnly == x \in {1..5, Nat} => IsFiniteSet(x) OBVIOUS
 \* Len(T) need not be a number.
 THEOREM NoLength == Len(S) \in Nat /\ Len(T) = y => Len(S \o T) >= Len(S) OBVIOUS
 ====

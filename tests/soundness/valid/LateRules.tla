@@ -1,6 +1,6 @@
 ---- MODULE LateRules ----
 \* Instances in temporal steps, the fairness of instances, operator arguments, and sets of functions.
-EXTENDS Integers, Sequences, TLAPS
+EXTENDS FiniteSets, Integers, Sequences, TLAPS
 CONSTANTS S, T, P(_)
 VARIABLES x, y
 ---- MODULE Lamp ----
@@ -27,5 +27,8 @@ THEOREM Guarded == ENABLED <<x = 0 /\ x' = 1>>_x <=> ENABLED (x = 0 /\ x' = 1)
 THEOREM Agree == Both(LAMBDA d : IF P(d) THEN x ELSE d) = Both(LAMBDA d : IF ~P(d) THEN d ELSE x) OBVIOUS
 THEOREM Some == T # {} => \E f \in [S -> T] : TRUE OBVIOUS
 THEOREM Length == \A n \in Nat : [1..n -> S] \subseteq Seq(S) OBVIOUS
+THEOREM Pair == (\A e : P({e})) /\ ~P({S, T}) => S # T OBVIOUS
+THEOREM Covered == IsFiniteSet(S) /\ IsFiniteSet(T) /\ x \ S \subseteq T => IsFiniteSet(x) OBVIOUS
+THEOREM Only == x \in {1..5} => IsFiniteSet(x) OBVIOUS
 THEOREM Joined == Len(S) \in Nat /\ Len(T) \in Nat => Len(S \o T) >= Len(S) OBVIOUS
 ====
