@@ -16,6 +16,7 @@ from tlaverify.language.semantics.names import BUILTIN_ARITY
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.problems import already_reported, refuse
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.readings import original_name
 from tlaverify.language.semantics.scope import (
     Broken,
     Defined,
@@ -68,7 +69,9 @@ def formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:
 def nameless_in_lets(module: ModuleInfo) -> frozenset[Symbol]:
     """The operators that only an INSTANCE in a LET names.  DEF cannot cite them, so they are expanded."""
     names = NamesAt(module.scope)
-    return frozenset(symbol for symbol in module.through_let if names.path(symbol) is None)
+    originals = set(map(original_name, module.through_let))  # an INSTANCE copies them
+    symbols = (s for s in module.definitions if original_name(s) in originals) if originals else ()
+    return frozenset(symbol for symbol in (*module.through_let, *symbols) if names.path(symbol) is None)
 
 
 def definitions_named(scope: Scope, defs: Iterable[ast.OpApp]) -> frozenset[Symbol]:

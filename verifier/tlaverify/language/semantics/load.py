@@ -272,6 +272,9 @@ class _Loader:
             known = {module for folder in self._folders for module in self._files.modules(folder)}
             hint = "its folder can be named with -I, or as a root in the configuration"
             hints = did_you_mean(name, {*known, *self._library}) or (hint,)
+            above = Path(scope.source.path).parent / ".."
+            if self._files.is_file(above / f"{name}.tla"):
+                hints = (f"it is in the folder above: add -I {above}",)
             raise refuse("missing-module", f"there is no module {name}", scope, span, hints=hints)
         self._stack[-1].found[name] = span, info
         return info
