@@ -62,7 +62,7 @@ def test_the_same_in_every_form(verify: Verify, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_check_takes_from_the_cache_what_it_does_not_prove(verify: Verify, tmp_path: Path) -> None:
+def test_a_check_proves_what_it_cites_whatever_the_cache_has(verify: Verify, tmp_path: Path) -> None:
     rest = "LEMMA Bad == 1 = 2 OBVIOUS\nTHEOREM T == {} BY L"
     text = f"---- MODULE M ----\nLEMMA L == {{}} OBVIOUS\n{rest}\n====\n"
 
@@ -75,14 +75,14 @@ def test_a_check_takes_from_the_cache_what_it_does_not_prove(verify: Verify, tmp
         return done.returncode, theorem["verdict"], [fact["state"] for fact in theorem["open"]]
 
     write("1 = 1", "1 = 1")
-    assert check() == (11, "conditional", ["not checked"])
+    assert check() == (0, "proved", [])
     assert verify("all", "M.tla").returncode == 10, "Bad fails, so that the module's result is not kept whole"
     assert check() == (0, "proved", [])
-    assert check("--no-cache") == (11, "conditional", ["not checked"])
+    assert check("--no-cache") == (0, "proved", [])
     write("1 = 1", "2 = 2")
     assert check() == (0, "proved", []), "the lemma is the same"
     write("1 = 3", "1 = 3")
-    assert check() == (11, "conditional", ["not checked"]), "this lemma was never proved"
+    assert check() == (11, "conditional", ["refuted"]), "this lemma was never proved"
     assert verify("check", "M!L").returncode == 10
     assert check() == (11, "conditional", ["refuted"])
 
