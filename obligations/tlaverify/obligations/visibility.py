@@ -16,6 +16,7 @@ from tlaverify.language.semantics.names import BUILTIN_ARITY
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.problems import already_reported, refuse
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.readings import original_name
 from tlaverify.language.semantics.scope import (
     Broken,
     Defined,
@@ -68,12 +69,18 @@ def formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:
 def nameless_in_lets(module: ModuleInfo) -> frozenset[Symbol]:
     """The operators that only an INSTANCE in a LET names.  DEF cannot cite them, so they are expanded."""
     names = NamesAt(module.scope)
-    return frozenset(symbol for symbol in module.through_let if names.path(symbol) is None)
+    originals = set(map(original_name, module.through_let))  # an INSTANCE copies them
+    symbols = (s for s in module.definitions if original_name(s) in originals) if originals else ()
+    return frozenset(symbol for symbol in (*module.through_let, *symbols) if names.path(symbol) is None)
 
 
 def definitions_named(scope: Scope, defs: Iterable[ast.OpApp]) -> frozenset[Symbol]:
     """The symbols that a DEF list names."""
-    return frozenset(s for d in defs for s in resolve_definition(d, scope))
+    named = frozenset(s for d in defs for s in resolve_definition(d, scope))
+    for symbol in named:
+        if (symbol.scope, symbol.name) == ("Functions", "Injection"):  # older libraries spell out IsInjective
+            return named | {s for s in symbols_of(scope.definitions[symbol].body) if s in scope.definitions}
+    return named
 
 
 def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
