@@ -92,6 +92,45 @@ def test_a_second_link_does_not_hide_an_assumption() -> None:
     assert (verify("check", "X_proofs.tla"), verify("check", "X.tla")) == (0, 11)
 
 
+def test_a_second_copy_of_a_module_does_not_hide_an_assumption() -> None:
+    write(A="CONSTANT N ASSUME One == N = 1", Z="EXTENDS A THEOREM L == 1 = N BY One")
+    Path("lib").mkdir()
+    shutil.copy("A.tla", "lib")
+    shutil.move("Z.tla", "lib")
+    write(X="CONSTANT N THEOREM T == N = 1", X_proofs="EXTENDS A, Z THEOREM T == N = 1 BY L")
+    assert verify("check", "X_proofs.tla", "-I", "lib") == 0
+    assert verify("check", "X.tla", "-I", "lib") == 11
+
+
+def test_an_edit_may_move_an_appended_module() -> None:
+    appended = "====\n---- MODULE A ----\nTHEOREM L == 2 = 2 OBVIOUS"
+    for gap in " \n":
+        write(M=f"EXTENDS A\nTHEOREM T == 2 = 2 BY L\nTHEOREM U == 1 = 1 BY{gap} TRUE\n{appended}")
+        assert verify("check", "M.tla") == 0
+
+
+def test_a_link_is_confirmed_only_with_its_proof() -> None:
+    claim = "THEOREM T == \\A a, b : a = b => b = a"
+    write(X=claim, X_old=f"{claim} BY FALSE", X_proofs=f"{claim} OBVIOUS")
+    assert verify("check", "X.tla") == 0
+    assert verify("check", "X.tla", "--confirm", "--require-confirmed") == 11
+    assert verify("check", "X.tla", "X_proofs.tla", "--confirm", "--require-confirmed") == 0
+
+
+def test_a_linked_theorem_covers_a_model() -> None:
+    stated = """EXTENDS Naturals, TLAPS CONSTANT N ASSUME A == N \\in Nat VARIABLE x
+Spec == x = N /\\ [][x' = x + 1]_x
+Inv == x \\in Nat
+THEOREM T == Spec => []Inv"""
+    proof = """<1>1. x = N => Inv BY A DEF Inv
+<1>2. Inv /\\ [x' = x + 1]_x => Inv' BY DEF Inv
+<1> QED BY <1>1, <1>2, PTL DEF Spec"""
+    write(X=stated, X_proofs=f"{stated}\n{proof}")
+    model = "SPECIFICATION Spec CONSTANT N = 1 INVARIANT Inv CHECK_DEADLOCK FALSE"
+    Path("X.cfg").write_text(model, encoding="utf-8")
+    assert verify("check", "X.tla", "--max-states", "50") == 0
+
+
 def test_a_link_is_shown_and_ends_with_its_proof(capsys: Output) -> None:
     write(X="THEOREM T == 1 = 1", X_proofs="THEOREM T == 1 = 1 OBVIOUS")
     assert verify("check", "X.tla") == verify("explain", "--audit", "X.tla") == 0

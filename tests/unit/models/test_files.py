@@ -71,6 +71,8 @@ def test_a_copy_of_the_library_beside_an_include_folder(folder: Folder, meaning:
     folder.module("app/TLAPS", f"\\* EXTENDS nothing\nSMT == {meaning}")
     folder.module("app/MC", f"EXTENDS Lem\n{STILL.format(0)}", PLAIN)
     assert folder.verify("check app/MC.cfg -I lib") == code
+    folder.module("app/User", "EXTENDS Lem\nTHEOREM SMT BY L")
+    assert folder.verify("check app/User.tla lib/Lem.tla -I lib --only proofs") == code
 
 
 def test_a_configuration_cannot_use_an_ambiguous_name(folder: Folder) -> None:
@@ -85,6 +87,7 @@ def test_a_configuration_cannot_use_an_ambiguous_name(folder: Folder) -> None:
     ("old", "new"),
     [
         ("BEGIN TRANS", "generated: BEGIN TRANS"),
+        (ALGORITHM, f"(*\nBEGIN TRANSLATION\nvars == 1\nInit == 1\nEND TRANSLATION\n*)\n{ALGORITHM}"),
         ("---- MODULE", "BEGIN TRANSLATION marks generated code\n---- MODULE"),
         (ALGORITHM, f"(*\n\\* {ALGORITHM[3:-3]}\n*)"),
         ("MODULE M ----", "MODULE M ----\nEXTENDS Other\n====\n---- MODULE Other ----"),
@@ -131,3 +134,12 @@ def test_two_data_files_of_one_name_are_refused(folder: Folder) -> None:
     Path("d.json").write_text("[1]", encoding="utf-8")
     assert folder.verify("check spec/M.tla") != 0
     assert "which differ" in folder.output
+
+
+@pytest.mark.parametrize(
+    ("claim", "more", "code"), [("1 < 2", "", 0), ("2 < 1", "", 10), ("1 < 2", "INVARIANT Inv", 11)]
+)
+def test_a_toolbox_model_without_behaviours(folder: Folder, claim: str, more: str, code: int) -> None:
+    generated = "\\* INIT definition @modelBehaviorNoSpec:0\ninit_1 ==\nFALSE/\\x = 0"
+    folder.module("MC", f"{STILL.format(0)}\nASSUME {claim}\n{generated}", f"INIT init_1 NEXT Next {more}")
+    assert folder.verify("check MC.cfg") == code

@@ -9,6 +9,7 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
 
+from tlaverify.check.audit.dependencies import LINK, Dependency
 from tlaverify.check.session.certificate import Conjecture, mismatch
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.find_model import find_model
@@ -245,7 +246,13 @@ class ConfiguredModel:
         """Express the theorem's assumptions in the model's module, and let the exploration judge them."""
         stated = {a.place: a.statement for a in theorem.module.assumes if not a.library}
         assumed: list[Term] = []
-        for used in theorem.run.dependencies.named(("assume", "axiom")):
+        dependencies = theorem.run.dependencies
+        facts = list(dependencies.named(("assume", "axiom")))
+        if dependencies.named((LINK,)) and any(fact.place not in stated for fact in facts):
+            # A linked proof has its own copies of this module's assumptions, so all of these count.
+            facts = [fact for fact in facts if fact.kind == "axiom"]
+            facts += (Dependency("assume", "an assumption", (), place) for place in stated)
+        for used in facts:
             statement = None if used.place is None else stated.get(used.place)
             if not isinstance(statement, Term):
                 return Proof(f"it rests on {used.name}, which the model does not have")

@@ -30,6 +30,7 @@ from tlaverify.solvers.schedule.result import result_for
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.kernel.verdict import Verdict
+    from tlaverify.language.semantics.program import Program
     from tlaverify.obligations.step_outline import StepOutline
 
 Verdicts = Callable[[Path, "Sequence[Obligation]"], "Mapping[str, Verdict]"]
@@ -170,7 +171,8 @@ class _Citations:
                 if outline.id in proof.omitted:
                     continue
                 used = self._facts_under(other, outline)
-                if self._key(stated) not in used and not needs_more_assumptions(own, meanings, used):
+                assumed = {fact for fact in used if not fact.name}
+                if self._key(stated) not in used and not needs_more_assumptions(own, meanings, assumed):
                     yield proof
 
     def _facts_under(self, start: SelectedModule, outline: StepOutline) -> set[Identity]:
@@ -185,7 +187,8 @@ class _Citations:
                 key = self._identity(cited.fact if cited.kind == "theorem" else "", cited.place)
                 if cited.kind == "theorem" and key not in used and (found := self._lookup(key, module)):
                     todo.append(found)
-                used.add(key)
+                if cited.kind != "trusted-library":
+                    used.add(key)
         return used
 
     def _meanings_of(self, module: SelectedModule) -> Meanings:
@@ -207,6 +210,8 @@ class _Citations:
         there, here = ({Path(file).name: file for file in files} for files in (used, module.files))
         for name in sorted(there.keys() | here.keys()):
             files = there.get(name), here.get(name)
+            if program and not files[1] and _is_faithful_copy(Path(name).stem, program):
+                continue
             if not files[0] or not files[1] or not filecmp.cmp(files[0], files[1], shallow=False):
                 seen, checked = (file or f"no file {name}" for file in files)
                 message = f"{user.name} uses {seen}, but cites a theorem that is checked with {checked}"
@@ -262,6 +267,15 @@ class _Citations:
         if self._verdicts is None:
             return SelectedTheorem(outline, obligations, ())
         return _remembered(outline, obligations, self._verdicts(module.path, obligations))
+
+
+def _is_faithful_copy(name: str, program: Program) -> bool:
+    from tlaverify.language.semantics.load import library_modules, load_module, stands_for
+
+    if name not in library_modules():
+        return False
+    users = (module for module in program.modules.values() if module.name != name)
+    return stands_for(program.modules[name], load_module(name).main, users)
 
 
 def _remembered(

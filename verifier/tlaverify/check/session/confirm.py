@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.audit.dependencies import LINK
 from tlaverify.check.session.results import reason
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding
@@ -158,7 +159,13 @@ def confirmed_run(
         found = confirm(proved, options, pool, cache)
     except KeyboardInterrupt:
         return replace(run, interrupted=True)
-    return with_confirmations(run, {(r.id, r.place): c for (_, r), c in zip(proved, found, strict=True)})
+    confirmations = {(r.id, r.place): c for (_, r), c in zip(proved, found, strict=True)}
+    selected = {theorem.outline.place for theorem in run.theorems if not theorem.partial}
+    for link in (result for result in run.results if result.kind == LINK):
+        (target,) = link.rests_on
+        if target.place not in selected:
+            confirmations[link.id, link.place] = Confirmation(reason=f"select its proof, {target.fact}, too")
+    return with_confirmations(run, confirmations)
 
 
 def with_confirmations(run: Run, confirmations: Mapping[tuple[str, Place], Confirmation]) -> Run:

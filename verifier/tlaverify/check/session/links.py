@@ -57,7 +57,9 @@ def needs_more_assumptions(stating: Meanings, proving: Meanings, used: AbstractS
     """
     made = {assumption.digest for assumption in stating.assumptions}
     more = (assumption for assumption in proving.assumptions if assumption.digest not in made)
-    return any(a.library or identity_of("", a.place) in used for a in more)
+    # An assumption from another place, such as a second copy of a module, may stand for any of them.
+    uses_all = not used <= {identity_of("", a.place) for a in proving.assumptions}
+    return any(uses_all or a.library or identity_of("", a.place) in used for a in more)
 
 
 def link_obligation(stated: StepOutline, place: Place, proved: StepOutline) -> Obligation:

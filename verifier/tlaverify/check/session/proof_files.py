@@ -30,6 +30,7 @@ class ProofFiles:
         near = (file for folder in (path.parent, *roots) for file in self._files(folder))
         files = list(dict.fromkeys((*near, *self._selected)))
         files.sort(key=lambda file: -sum(takewhile(bool, map(str.__eq__, file.stem, path.stem))))
+        files.sort(key=lambda file: not file.stem.lower().startswith(f"{path.stem}_proof".lower()))
         for file in files:
             names = self._names(file)
             if names is not None and (file.stem.startswith(path.stem) or names & {theorem, path.stem}):

@@ -33,7 +33,8 @@ def theorem_keys(program: Program) -> dict[str, str]:
     up to the theorem.
     """
     main, text = program.main, program.main.source.text
-    if program.refused:
+    shares_file = any(m is not main and m.path == main.path for m in program.modules.values())
+    if program.refused or shares_file:  # an edit moves the facts of an appended module
         return {}
     starts = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
     proofs, rest, end = {}, [], 0

@@ -49,6 +49,7 @@ from tlaverify.models.systems.unfold import unfold_head
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
 _SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
+_NO_BEHAVIOUR: Final = re.compile(r"@modelBehaviorNoSpec:0\s+(\w+) ==\s+FALSE\s*/\\")
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,11 +196,19 @@ class TlcModel:
 
         Raises DiagnosticError.
         """
-        if not self.module.variables:
-            return replace(system_of(self.module, builtin("TRUE"), builtin("FALSE")), name="")
+        if not (module := self._explored_module()).variables:
+            return replace(system_of(module, builtin("TRUE"), builtin("FALSE")), name="")
         if not self.specified:
             return default_system(self.module)
         return system_of_model(self.module, self.configuration, self.place)
+
+    def _explored_module(self) -> ModuleInfo:
+        """A Toolbox model with "no behavior spec" has a false Init.  It counts as having no variables."""
+        found, named = _NO_BEHAVIOUR.search(self.module.source.text), self.configuration.named
+        has_checks = any(map(named, ("invariants", "properties", "possible", "postconditions")))
+        if found is not None and named("init") == (found[1],) and not has_checks:
+            return replace(self.module, variables=())
+        return self.module
 
     def examples(self, system: TransitionSystem) -> SystemWithExamples:
         """The system with the configuration's constants as examples.  Raises DiagnosticError."""
@@ -279,11 +288,12 @@ class TlcModel:
 
     def finite(self, system: TransitionSystem) -> FiniteModel:
         """The model of the system under this configuration.  Raises DiagnosticError."""
-        if system.variables != self.module.variables:
+        module = self.module if system.variables else self._explored_module()
+        if system.variables != module.variables:
             message = f"module {self.module.name} has different variables from {system.name}"
             raise error_at("configuration", message, self.place)
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
-        system = in_module(system, self.module)
+        system = in_module(system, module)
         self._require_no_merged_comparison()
         configuration = self.ordered_configuration()
         instance = instance_of(system, configuration, self.place)

@@ -98,9 +98,9 @@ def locate(text: str, lines: Span | None = None) -> Located | None:
 def _markers(text: str) -> tuple[re.Match[str] | None, re.Match[str] | None]:
     """The official translator accepts them anywhere in a line.  We do so only around a translation."""
     for first, second in pairwise(_MARKER.finditer(text)):
-        if (first[1], second[1]) == ("BEGIN", "END") and _TRANSLATED.search(
-            text, first.end(), second.start()
-        ):
+        is_pair = (first[1], second[1]) == ("BEGIN", "END")
+        translation = _TRANSLATED.search(text, first.end(), second.start()) if is_pair else None
+        if translation and not _comment_end(text, translation.start()):
             return first, second
     begin = _BEGIN.search(text)
     return begin, begin and _END.search(text, begin.end())
