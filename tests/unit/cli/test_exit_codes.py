@@ -416,7 +416,7 @@ def test_version_and_help():
     assert verify("--version").returncode == 0
     done = verify("--help")
     assert done.returncode == 0
-    assert all(word in done.stdout for word in ("all", "check", "list", "show", "Exit codes"))
+    assert all(word in done.stdout for word in ("all", "check", "explain", "translate", "Exit codes"))
 
 
 def test_help_imports_nothing_heavy():

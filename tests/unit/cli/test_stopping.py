@@ -44,8 +44,9 @@ def test_the_time_limit_is_no_success(command, capsys):
 def test_the_time_limit_keeps_a_violation_and_the_table(capsys):
     Path("EndlessA.cfg").write_text("SPECIFICATION Spec INVARIANT Tiny", encoding="utf-8")
     Path("EndlessB.cfg").write_text("SPECIFICATION Spec INVARIANT Tiny", encoding="utf-8")
-    assert run(["check", "EndlessA.cfg", "--time-limit", "1000"]) == 10  # this also loads the program
-    assert run(["check", "EndlessA.cfg", "Endless.cfg", "EndlessB.cfg", "--time-limit", "1", *FOREVER]) == 10
+    assert run(["check", "EndlessA.cfg", "-x", "--time-limit", "1000"]) == 10  # this also loads the program
+    models = ["EndlessA.cfg", "Endless.cfg", "EndlessB.cfg"]
+    assert run(["check", *models, "-x", "--time-limit", "1", *FOREVER]) == 10
     output = capsys.readouterr().out
     assert "Endless.cfg (interrupted)\n  Natural      true in the first" in output
     assert "EndlessB.cfg: not checked" in output

@@ -59,7 +59,7 @@ def test_versions_name_the_solvers(capsys: pytest.CaptureFixture[str]) -> None:
     said = capsys.readouterr().out
     assert all(f"\n{name} " in said for name in ("Python", "Z3", "cvc5"))
     assert run(["-V"]) == 0
-    assert capsys.readouterr().out == said.partition("\n")[0] + "\n"
+    assert capsys.readouterr().out == said
 
 
 def test_short_help_everywhere(capsys: pytest.CaptureFixture[str]) -> None:

@@ -17,7 +17,7 @@ from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Term, builtin
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.solvers.schedule.record import Assumption, Meanings
+from tlaverify.solvers.schedule.record import AssumptionDigest, Meanings
 
 if TYPE_CHECKING:
     from tlaverify.language.semantics.program import Program
@@ -45,7 +45,7 @@ def meanings_of(program: Program) -> Meanings:
     assumed = (a for a in module.assumes if not a.library or program.modules[a.module].constants)
     return Meanings(
         {f"{module.name}!{theorem.id}": digest(theorem.statement) for theorem in module.theorems},
-        tuple(Assumption(digest(a.statement), a.place, a.library) for a in assumed),
+        tuple(AssumptionDigest(digest(a.statement), a.place, a.library) for a in assumed),
     )
 
 

@@ -37,7 +37,7 @@ from tlaverify.solvers.schedule.sqlite_cache import pack_outcome, unpack_outcome
 FORMAT: Final = 6
 
 
-class Assumption(NamedTuple):
+class AssumptionDigest(NamedTuple):
     """An ASSUME or AXIOM with the digest of its meaning; ``library``: it is in the package library."""
 
     digest: str
@@ -49,7 +49,7 @@ class Meanings(NamedTuple):
     """The digests of a module's theorems by id, and the assumptions that apply to it (``session.links``)."""
 
     theorems: Mapping[str, str]
-    assumptions: tuple[Assumption, ...]
+    assumptions: tuple[AssumptionDigest, ...]
 
 
 _NO_MEANINGS: Final = Meanings({}, ())
@@ -156,7 +156,9 @@ def unpack(text: str, key: str) -> ModuleRecord:
         cited = [
             Cited(str(name), str(kind), str(fact), _to_place(at)) for name, kind, fact, at in data["cited"]
         ]
-        assumed = (Assumption(digest, _to_place(at), library) for digest, at, library in data["assumptions"])
+        assumed = (
+            AssumptionDigest(digest, _to_place(at), library) for digest, at, library in data["assumptions"]
+        )
         return ModuleRecord(
             name=str(data["name"]),
             outlines=tuple(_to_outline(o) for o in data["outlines"]),

@@ -85,7 +85,9 @@ def configurations_using(files: Sequence[Path]) -> Iterator[Path]:
         if not (module := module_for(config)).is_file():
             return any(file.parent in config.parents or config.stem.startswith(file.stem) for file in wanted)
         used = used_modules(module) if mentions_one(module.parent) else ()
-        return any(_may_be(one, file) for one in used for file in wanted)
+        return any(
+            _may_be(one, file) and not _has_namesake_below(one, file) for one in used for file in wanted
+        )
 
     for top in dict.fromkeys(map(project_folder, files)):
         yield from (c for c in files_below(top, (".cfg",)) if may_depend(c) and is_model(c))
@@ -130,6 +132,12 @@ def used_modules(module: Path) -> list[Path]:
 
 def _may_be(used: Path, file: Path) -> bool:
     return used.name == file.name and (not used.exists() or used.resolve() == file.resolve())
+
+
+def _has_namesake_below(used: Path, file: Path) -> bool:
+    """Whether a model more likely gets this module from one of its own subfolders than from ``file``."""
+    below = {other.resolve() for other in used.parent.glob(f"*/{used.name}")}
+    return not used.exists() and bool(below) and file not in below
 
 
 def _extends_file(module: Path, file: Path) -> bool:
