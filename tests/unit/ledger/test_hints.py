@@ -19,7 +19,7 @@ def objects(value: object) -> list[dict[str, Any]]:
 
 
 def outcomes(workspace, *words: str) -> tuple[int, dict[str, str], dict[str, str]]:
-    """The exit code, the verdicts, and the budgets of the proofs, which are smaller with hints."""
+    """The exit code, the verdicts, and the budgets of the proofs, which show the use of a hint."""
     done = workspace.verify(*words, "--json", TLAVERIFY_BUDGET="1")
     found = [o for o in objects(json.loads(done.stdout)) if "verdict" in o and "id" in o]
     return (
@@ -33,7 +33,7 @@ def test_hints_make_queries_smaller_and_change_no_verdict(workspace, words):
     code, verdicts, budgets = outcomes(workspace, *words)
     without = outcomes(workspace, *words, "--no-proof-hints")
     assert (code, verdicts) == without[:2] == (0, verdicts)
-    assert sum(budgets[name] != without[2][name] for name in budgets) >= 5
+    assert sum(int(budgets[name].split()[0]) > int(without[2][name].split()[0]) for name in budgets) >= 5
 
 
 def test_a_step_that_becomes_false_is_not_proved_by_its_old_hint(workspace):

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.links import link_obligation, meanings_of, needs_more_assumptions
 from tlaverify.check.session.project import Find, Project, SelectedModule, SelectedTheorem, open_project
-from tlaverify.check.session.proof_files import ProofFiles
+from tlaverify.check.session.proof_files import ProofFiles, is_meant_for
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
@@ -167,6 +167,8 @@ class _Citations:
                 continue
             meanings = self._meanings_of(other)
             for outline in (o for o in other.outlines if meanings.theorems.get(o.id) == digest):
+                if not is_meant_for(file, outline.name, module.path, stated.outline.name):
+                    continue
                 proof = self._theorem(other, outline)
                 if outline.id in proof.omitted:
                     continue

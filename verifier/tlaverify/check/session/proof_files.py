@@ -37,6 +37,12 @@ class ProofFiles:
                 yield file
 
 
+def is_meant_for(file: Path, name: str, stating: Path, stated: str) -> bool:
+    """Whether the names suggest that a theorem of ``file`` proves the stated one."""
+    is_for_proofs = file.stem.startswith(stating.stem) or "proof" in file.stem.lower()
+    return is_for_proofs or name == stated or name.startswith("line ")
+
+
 def _files_in(folder: Path) -> list[Path]:
     return [f for f in sorted(folder.glob("*.tla")) if not f.is_symlink() or stays_inside(f, (folder,))]
 

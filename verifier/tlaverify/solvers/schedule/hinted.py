@@ -119,6 +119,11 @@ class Hinting:
             self._tools.hints.keep_whole(self._obligation)
         return ""
 
+    def _whole_budget(self, step: Pass) -> float:
+        """The budget of the longest pass that repeats this one."""
+        passes = self._tools.plan.portfolio.passes
+        return max(p.budget for p in passes if (p.encoding, p.options) == (step.encoding, step.options))
+
     def _hypotheses(self) -> Digests:
         return frozenset[str]().union(*hypotheses_of(self._obligation, _ENCODING))
 
@@ -130,7 +135,7 @@ class Hinting:
         except NotApplicable:
             return None
         seconds = time.process_time() - started
-        return self._conclude_proof(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
+        return self._conclude_proof(step, queries, min(self._whole_budget(step), _HINT_BUDGET_S), seconds)
 
     def _prove_and_learn(self, step: Pass) -> HintedProof | None:
         """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
@@ -144,12 +149,7 @@ class Hinting:
             return None
         seconds = time.process_time() - started
         queries = [query for sequent in sequents for query in sequent]
-        alike = (
-            p
-            for p in self._tools.plan.portfolio.passes
-            if (p.encoding, p.options) == (step.encoding, step.options)
-        )
-        found = self._conclude_proof(step, queries, max(p.budget for p in alike), seconds, core=True)
+        found = self._conclude_proof(step, queries, self._whole_budget(step), seconds, core=True)
         if found is None:
             return None
         cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
