@@ -11,7 +11,6 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh
-from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.rewrite import beta, subterms
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Obligation
@@ -37,8 +36,11 @@ def with_congruences(obligation: Obligation) -> Obligation:
     facts = []
     for a, b in islice(pairs, _MAX_PAIRS):
         same = conjunction([_agree(x, y) for x, y in zip(a.args, b.args, strict=True)])
-        facts.append(theorem(builtin("=>", same, builtin("=", a, b))))
-    return replace(obligation, hypotheses=(*obligation.hypotheses, *facts)) if facts else obligation
+        facts.append(builtin("=>", same, builtin("=", a, b)))
+    # As premises of the goal, they claim nothing about later states.
+    return (
+        replace(obligation, goal=builtin("=>", conjunction(facts), obligation.goal)) if facts else obligation
+    )
 
 
 def _is_extensional(call: Apply, obligation: Obligation) -> bool:
