@@ -28,8 +28,6 @@ UNDECIDED: Final = "undecided-context"
 
 _MIN_SHARE: Final = 0.1
 """The smallest share of the portfolio's budget for the search for contradictory assumptions."""
-_LEMMA_SHARE: Final = 0.12
-"""The share of the quick search's budget for facts that include lemmas."""
 _MAX_TRIED: Final = 24
 """Unsat cores with more facts than this are not minimised."""
 
@@ -156,23 +154,7 @@ def ask_quickly(
         return {}
     solvers = probing(options).solvers
     quick = replace(CONTRADICTION_OPTIONS, memory=options.memory, solvers=solvers, seed=options.seed)
-    # Lemmas with NEW often feed each other with instances until the budget ends.  So they get a short search.
-    # If that is cut short, the other facts get the whole budget without them.
-    brief = replace(quick, budget=quick.budget * _LEMMA_SHARE)
-    with_lemmas = [c for c in contexts if any(h.is_lemma for h in c.hypotheses)]
-    found = {r.id: r for r in run_or_raise(with_lemmas, brief, pool=pool)} if with_lemmas else {}
-    ended = {
-        name for name, r in found.items() if r.proved or not (_cut_short(r) or r.work > brief.budget / 2)
-    }
-    rest = [
-        replace(c, hypotheses=tuple(h for h in c.hypotheses if not h.is_lemma))
-        for c in contexts
-        if c.id not in ended
-    ]
-    for result in run_or_raise(rest, quick, pool=pool) if rest else ():
-        if result.proved or result.id not in found or not is_reproducible(result):
-            found[result.id] = result
-    return found
+    return {r.id: r for r in run_or_raise(contexts, quick, pool=pool)}
 
 
 def _full_search(
