@@ -17,6 +17,7 @@ from tlaverify.language.syntax.walk import nodes
 
 _JUNCTIONS: Final = ("/\\", "\\/")
 _PROCESSES: Final = (ast.BindGroup(("self",), ast.OpApp((ast.Name("ProcSet"),))),)
+_TRUE: Final = ast.OpApp((ast.Name("TRUE"),))
 _ASSERTION: Final = re.compile(r"Failure of assertion at line \d+, column \d+.*")
 
 
@@ -125,6 +126,8 @@ def _normalise(part: Any, inlined: dict[str, ast.Expr]) -> Any:
             node = _unchanged(items, node.span)
         case ast.FnCons(binds, ast.Case(((_, ast.StringLiteral() as label),), None)) if binds == _PROCESSES:
             node = ast.FnCons(binds, label, span=node.span)  # the first pc, if there is one kind of process
+        case ast.Junction("/\\", items):  # an empty branch gets no TRUE from the official translator
+            node = _junction("/\\", [item for item in items if item != _TRUE] or [_TRUE], node.span)
         case ast.Junction(op, items):
             node = _junction(op, items, node.span)
     return node
