@@ -26,14 +26,14 @@ SPECS ?=
 # All stamps install into one environment.
 .NOTPARALLEL:
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-drills test-ci test-all lint docs bench infer-bench drills corpus find-again soundness differential random-proofs drill-missing lock release-check clean
+.PHONY: help verify test test-drills test-slow test-all lint docs bench infer-bench drills corpus find-again soundness differential random-proofs drill-missing lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
 	@echo 'make test                   run the test suite, but for its drills'
 	@echo 'make test-drills            whole systems, searches and random modules: the longest tests'
 	@echo 'make test-all               both'
-	@echo 'make test-ci                make test, and the slow tests that every change must pass'
+	@echo 'make test-slow              the slow tests that every change must pass'
 	@echo 'make lint                   ruff, mypy --strict, import-linter'
 	@echo 'make docs                   build the documentation site in build/docs; fail on a broken link'
 	@echo 'make bench                  speed and memory, as ratios'
@@ -67,8 +67,8 @@ test-drills: .venv/.dev-stamp
 	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "drill or slow"
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
-test-ci: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m "not drill"
+test-slow: .venv/.dev-stamp
+	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m "slow and not drill"
 
 test-all: .venv/.dev-stamp
 	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20

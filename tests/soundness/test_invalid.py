@@ -6,7 +6,7 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 ``[omitted]``.  The modules of ``refused/`` have errors: each of their theorems must be refused
 with a diagnostic or stay unproved.
 
-``make test-ci`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
+CI asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
 contradictory, which shows at once; ``make test`` does so for the first strategy only.
 The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET
 (default 0.02) nominal seconds for each query; ``make soundness`` raises that budget.

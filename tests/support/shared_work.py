@@ -42,6 +42,7 @@ _ON_DEMAND: Final = (
     "tlaverify.explain.refute",
     "multiprocessing.popen_forkserver",
     "resource",
+    "psutil",
     "pysat.solvers",
     "cvc5",
     "sympy",

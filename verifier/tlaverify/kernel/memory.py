@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import contextlib
-import subprocess
 import sys
 from pathlib import Path
 
-_PAGE = 4096
 _CONTROL_GROUPS = (
     ("/sys/fs/cgroup", "memory.max", "anon"),
     ("/sys/fs/cgroup/memory", "memory.limit_in_bytes", "total_rss"),
@@ -17,28 +15,22 @@ _CONTROL_GROUPS = (
 
 def resident(pid: int) -> int | None:
     """The physical memory of process ``pid`` in MiB; None if it cannot be determined."""
-    if sys.platform == "win32":
-        return _resident_windows(pid)
-    if sys.platform == "linux":
-        try:
-            pages = int(Path(f"/proc/{pid}/statm").read_text(encoding="ascii").split()[1])
-        except (OSError, ValueError, IndexError):
-            return None
-        return pages * _page_size() // (1 << 20)
-    try:  # macOS and the BSDs have no /proc; ps is always there
-        done = subprocess.run(
-            ["ps", "-o", "rss=", "-p", str(pid)], capture_output=True, timeout=10, check=True
-        )
-        return int(done.stdout) // 1024
-    except (OSError, subprocess.SubprocessError, ValueError):
+    import psutil  # a run that the cache answers never needs it
+
+    try:
+        return psutil.Process(pid).memory_info().rss >> 20
+    except (psutil.Error, OSError):
         return None
 
 
 def available() -> int | None:
-    """The MiB that the machine, or the container, has left; None except on Linux."""
+    """The MiB that the machine, or the container, has left; None if that cannot be determined."""
+    import psutil
+
     free = []
-    with contextlib.suppress(OSError, ValueError, IndexError):
-        free.append(_number_after("MemAvailable:", "/proc/meminfo") >> 10)
+    with contextlib.suppress(OSError):
+        free.append(psutil.virtual_memory().available >> 20)
+    # psutil does not know the limit of a container.
     for folder, limit, used in _CONTROL_GROUPS:
         with contextlib.suppress(OSError, ValueError, IndexError):  # without a limit, the file says "max"
             total = int(Path(folder, limit).read_bytes())
@@ -51,48 +43,6 @@ def _number_after(name: str, file: str) -> int:
     return int(words[words.index(name) + 1])
 
 
-def _page_size() -> int:
-    if sys.platform == "win32":
-        return _PAGE
-    import resource
-
-    return resource.getpagesize()
-
-
-def _resident_windows(pid: int) -> int | None:
-    if sys.platform != "win32":
-        return None
-    import ctypes
-    from ctypes import wintypes
-
-    class Counters(ctypes.Structure):
-        _fields_ = (
-            ("cb", wintypes.DWORD),
-            ("PageFaultCount", wintypes.DWORD),
-            ("PeakWorkingSetSize", ctypes.c_size_t),
-            ("WorkingSetSize", ctypes.c_size_t),
-            ("QuotaPeakPagedPoolUsage", ctypes.c_size_t),
-            ("QuotaPagedPoolUsage", ctypes.c_size_t),
-            ("QuotaPeakNonPagedPoolUsage", ctypes.c_size_t),
-            ("QuotaNonPagedPoolUsage", ctypes.c_size_t),
-            ("PagefileUsage", ctypes.c_size_t),
-            ("PeakPagefileUsage", ctypes.c_size_t),
-        )
-
-    limited_information = 0x1000 | 0x0010
-    kernel, psapi = ctypes.WinDLL("kernel32"), ctypes.WinDLL("psapi")
-    kernel.OpenProcess.restype = wintypes.HANDLE
-    handle = kernel.OpenProcess(limited_information, False, pid)
-    if not handle:
-        return None
-    try:
-        counters = Counters(cb=ctypes.sizeof(Counters))
-        ok = psapi.GetProcessMemoryInfo(wintypes.HANDLE(handle), ctypes.byref(counters), counters.cb)
-        return int(counters.WorkingSetSize) // (1 << 20) if ok else None
-    finally:
-        kernel.CloseHandle(wintypes.HANDLE(handle))
-
-
 def limit_address_space(pid: int, mebibytes: int) -> bool:
     """Limit process ``pid`` to ``mebibytes`` MiB more address space than it has now; False if that failed.
 
@@ -102,8 +52,10 @@ def limit_address_space(pid: int, mebibytes: int) -> bool:
         return False
     import resource
 
-    with contextlib.suppress(OSError, ValueError, IndexError):
-        mapped = int(Path(f"/proc/{pid}/statm").read_text(encoding="ascii").split()[0]) * _page_size()
+    import psutil
+
+    with contextlib.suppress(psutil.Error, OSError, ValueError):
+        mapped = psutil.Process(pid).memory_info().vms
         limit = mapped + (mebibytes << 20)
         hard = resource.prlimit(pid, resource.RLIMIT_AS)[1]
         if hard != resource.RLIM_INFINITY:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import os
-import sys
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
+
+from platformdirs import user_cache_path
 
 from tlaverify.check.audit.dependencies import LINK
 from tlaverify.check.session.links import meanings_of
@@ -28,11 +29,10 @@ def user_cache_folder() -> Path:
     named = os.environ.get("XDG_CACHE_HOME", "")
     if named and Path(named).is_absolute():
         return Path(named) / "tlaverify"
-    if sys.platform == "win32":
-        return Path(os.environ.get("LOCALAPPDATA") or Path.home() / "AppData" / "Local") / "tlaverify"
-    if sys.platform == "darwin":
-        return Path.home() / "Library" / "Caches" / "tlaverify"
-    return Path.home() / ".cache" / "tlaverify"
+    folder = user_cache_path("tlaverify", appauthor=False, opinion=False)
+    if not folder.is_absolute():  # a cache in the current folder could come from a stranger's repository
+        return Path.home() / ".cache" / "tlaverify"
+    return folder
 
 
 @dataclass(frozen=True)
