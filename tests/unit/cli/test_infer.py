@@ -116,7 +116,7 @@ def test_a_proof_is_written_and_says_what_each_lemma_is_for(
     code, found = asked(capsys, "Lock.tla", "-p", "Safe", "--write", "Proof.tla")
     assert (code, found["result"], found["written"]) == (0, "proved", "Proof.tla")
     (lemma,) = found["lemmas"]
-    assert lemma["name"] == "FreeNeedsIdle"
+    assert lemma["name"] == "CriticalImpliesNotFree"
     assert lemma["needed"] == [{"for": "Safe", "against": "Inductive"}]
     assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
 
@@ -258,7 +258,7 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     )
     said = "\n".join(outcome_lines(problem, outcome, 96))
     assert expected in said
-    assert ("FreeNeedsIdle ==" in said) == (moment != "more predicates")
+    assert ("CriticalImpliesNotFree ==" in said) == (moment != "more predicates")
 
 
 def test_ctrl_c_during_the_proof_leaves_the_property_open(folder: Path) -> None:

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
-from tlaverify.search.infer.clauses.names import name_lemmas
+from tlaverify.search.infer.clauses.simplify import simplified
+from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.problem.atoms import Atom
 
 MODULE = r"""---- MODULE M ----
@@ -40,10 +44,10 @@ def atoms(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Atom]:
     out = {}
     for name, entry in load_module(Path(path)).main.exports.items():
         if isinstance(entry, Defined) and isinstance(entry.definition.body, Bind):
-            body = entry.definition.body
-            sorts = tuple(b.domain for b in body.bounds if b.domain is not None)
-            symbols: tuple[Symbol, ...] = tuple(b.symbol for b in body.bounds)
-            out[name] = Atom(len(out), body.body, symbols, sorts, 0)
+            bounds, body = open_bind(entry.definition.body)
+            sorts = tuple(b.domain for b in bounds if b.domain is not None)
+            symbols: tuple[Symbol, ...] = tuple(b.symbol for b in bounds)
+            out[name] = Atom(len(out), body, symbols, sorts, 0)
     return out
 
 
@@ -61,28 +65,35 @@ def lemma(
     return Lemma(sorts, guards or [], literals)
 
 
+def name_all(lemmas: list[Lemma], taken: Sequence[str]) -> dict[Lemma, str]:
+    names: dict[Lemma, str] = {}
+    for one in lemmas:
+        names[one] = name_lemma(simplified(statement(one)), [*taken, *names.values()])
+    return names
+
+
 @pytest.mark.parametrize(
     ("given_", "shown", "expected"),
     [
-        (["InCs", "Waits"], [], "NoCriticalWithWaiting"),
-        (["Decided"], ["Chosen"], "DecisionHasQuorum"),
-        (["Decided"], ["Voted"], "DecisionNeedsVotes"),
-        ([], ["Behind"], "TicketUpToNext"),
-        (["Sent"], ["InCs"], "CommitMsgsNeedsCritical"),
-        ([], ["Unset", "Voted"], "VotesOrTableNil"),
-        (["AtA2"], ["AtA2"], "PcA2ForAll"),
+        (["InCs", "Waits"], [], "CriticalImpliesNotWaiting"),
+        (["Decided"], ["Chosen"], "DecisionImpliesQuorum"),
+        (["Decided"], ["Voted"], "DecisionImpliesVotes"),
+        ([], ["Behind"], "TicketAtMostNext"),
+        (["Sent"], ["InCs"], "CommitImpliesCritical"),
+        ([], ["Unset", "Voted"], "TableNilOrVotes"),
+        (["AtA2"], ["AtA2"], "AtA2PcInv"),
     ],
 )
 def test_a_name_tells_what_the_lemma_says(
     given_: list[str], shown: list[str], expected: str, atoms: dict[str, Atom]
 ) -> None:
     one = lemma(atoms, given_, shown)
-    assert name_lemmas([one], ()) == {one: expected}
+    assert name_all([one], ()) == {one: expected}
 
 
-def test_what_is_unique_is_one(atoms: dict[str, Atom]) -> None:
+def test_uniqueness_is_named(atoms: dict[str, Atom]) -> None:
     one = lemma(atoms, ["Decided", "Decided"], [], [Guard("#", 0, 1)])
-    assert name_lemmas([one], ()) == {one: "OneDecision"}
+    assert name_all([one], ()) == {one: "UniqueDecision"}
 
 
 @settings(deadline=None, max_examples=40)
@@ -91,8 +102,8 @@ def test_names_are_free_and_differ(data: st.DataObject, atoms: dict[str, Atom]) 
     names = st.lists(st.sampled_from(sorted(atoms)), max_size=2)
     parts = data.draw(st.lists(st.tuples(names, names).filter(any), min_size=1, max_size=6))
     lemmas = list(dict.fromkeys(lemma(atoms, given_, shown) for given_, shown in parts))
-    first = list(name_lemmas(lemmas, ()).values())
-    again = list(name_lemmas(lemmas, first).values())
+    first = list(name_all(lemmas, ()).values())
+    again = list(name_all(lemmas, first).values())
     for found in (first, again):
         assert len(set(found)) == len(lemmas)
         assert all(name.isidentifier() and name.isascii() for name in found)

@@ -61,8 +61,8 @@ def test_a_theorem_with_a_numbered_name_is_kept() -> None:
 def test_an_assumption_from_another_proof_is_named(capsys: pytest.CaptureFixture[str]) -> None:
     written("INVARIANTS A B")
     said = capsys.readouterr().out
-    assert "the proof of A also assumes NType" in said
-    assert "the proof of B also" not in said
+    assert said.count("proved for every size, assuming (1), (2)") == 2 and r"(2) N \in Nat" in said
+    assert "also assumes" not in said
 
 
 def test_a_switch_restricts_no_other_theorem() -> None:

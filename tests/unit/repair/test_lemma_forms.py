@@ -10,10 +10,10 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.graph.guards import common_guard, with_guard
+from tlaverify.search.graph.names import lemma_titles
+from tlaverify.search.graph.nesting import nested
 from tlaverify.search.infer.clauses.simplify import simplified
-from tlaverify.search.repair.polish.guards import common_guard, with_guard
-from tlaverify.search.repair.polish.nesting import nested
-from tlaverify.search.repair.polish.titles import lemma_titles
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, Sequences

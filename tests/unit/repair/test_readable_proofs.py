@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 from pathlib import Path
@@ -124,3 +125,32 @@ def test_overlapping_lemmas_shrink_to_those_of_the_textbook(
     text = Path("TicketLockLivenessProof.tla").read_text(encoding="utf-8")
     assert text.partition("IndInv ==")[2].partition("LEMMA")[0].count("/\\") <= 7
     assert "IndInv => NoStarvationInv" in text and "MutualExclusion'" not in text
+
+
+TURNS = r"""---- MODULE Turns ----
+EXTENDS Naturals
+CONSTANTS P, Start
+VARIABLES pc, free, n
+Init == pc = [p \in P |-> "idle"] /\ free = TRUE /\ n = Start
+Enter(p) == free /\ free' = FALSE /\ pc' = [pc EXCEPT ![p] = "busy"] /\ n' = n
+Leave(p) == pc[p] = "busy" /\ free' = TRUE /\ pc' = [pc EXCEPT ![p] = "idle"] /\ n' = 0
+Next == \E p \in P : Enter(p) \/ Leave(p)
+TypeOK == pc \in [P -> {"idle", "busy"}] /\ free \in BOOLEAN /\ n \in Nat
+Alone == n >= 0 /\ \A p, q \in P : pc[p] = "busy" /\ pc[q] = "busy" => p = q
+====
+"""
+
+
+def test_the_report_describes_the_written_proof(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Turns.tla").write_text(TURNS, encoding="utf-8")
+    Path("Turns.cfg").write_text("INIT Init NEXT Next CONSTANTS P = {a, b} Start = 1", encoding="utf-8")
+    assert run(["infer", "Turns.tla", "--property", "Alone", "--write", "--json", "--jobs", "1"]) == 0
+    report, text = json.loads(capsys.readouterr().out), Path("TurnsProof.tla").read_text(encoding="utf-8")
+    written = re.findall(r"Needed for .*\n(\w+) ==\n  (.*)", text)
+    assert written and [(lemma["name"], lemma["formula"]) for lemma in report["lemmas"]] == written
+    assumed = re.findall(r"ASSUME \w+ == (.*)", text)
+    assert assumed and [assumption["formula"] for assumption in report["assumptions"]] == assumed
+    assert text.startswith(report["proof"]["text"])

@@ -88,7 +88,7 @@ def test_a_search_can_be_stopped_and_the_view_names_the_lemma_that_it_finds(
     )
     (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
     (obligation,) = step["obligations"]
-    assert any("FreeNeedsIdle ==" in note["text"] for note in obligation["notes"])
+    assert any("CriticalImpliesNotFree ==" in note["text"] for note in obligation["notes"])
 
 
 def test_a_false_property_is_said_to_be_false(edit: Edit, tmp_path: Path) -> None:

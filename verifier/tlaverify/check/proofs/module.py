@@ -16,6 +16,7 @@ class ModuleUnit:
     statement  TLA+ text whose lines are indented relative to its first column.
     comment    is printed on the line above.
     title      a name that says more, for the module that people read.
+    instance_of  the name of the module, if the unit defines an instance.
     """
 
     keyword: str
@@ -24,6 +25,7 @@ class ModuleUnit:
     proof: Draft | None = None
     comment: str = ""
     title: str = ""
+    instance_of: str = ""
 
     @property
     def identifier(self) -> str:

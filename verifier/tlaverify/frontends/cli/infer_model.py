@@ -21,7 +21,7 @@ from tlaverify.frontends.cli.check_run import caches_of, options_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_printer import Printer
-from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
+from tlaverify.frontends.cli.infer_write import prepare_proofs, proof_file, write_partial_proofs, write_proofs
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
@@ -72,8 +72,8 @@ def answer_model(
     alone  whether it is the command's only model.
     """
     question = question_of(file, flags)
-    printer, workspace = Printer(question, flags.verbose, console), Workspace()
     target, report = proof_file(file, flags), None
+    printer, workspace = Printer(question, flags.verbose, console, writes=target is not None), Workspace()
     try:
         with Prover(options_of(settings)) as prover, ExitStack() as after_search:
             caches = caches_of(settings, prover.options, console)
@@ -92,18 +92,25 @@ def answer_model(
             after_search.enter_context(reporting())
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
-            printer.conclude(report, alone)
+            text = None
+            try:
+                if target is not None:
+                    report, text = prepare_proofs(report, target, prover, settings, console)
+                    result = replace(result, report=report)
+            finally:  # the answers stay, even if the proof cannot be written
+                printer.conclude(report, alone)
+                if settings.output_format == "json":
+                    reply(infer_document(result))
             if (model := report.subject.model) is not None and flags.config is None:
                 others = left_out_models([str(file)], settings.folders, [Path(model.place.path)])
                 console.lines([note.message for note in selection_notes(others, ())])
             if result.expected is not None:
                 outcome = "does" if result.fails_as_expected else "no violation was found in it"
                 console.text(f"the model must violate `{result.expected.check.name}`, and {outcome}")
-            if settings.output_format == "json":
-                reply(infer_document(result))  # it stays, even if a file cannot be written
             _write_trace(report, flags, console)
-            written = None if target is None else write_proofs(report, target, prover, settings, console)
+            written = None
             if target is not None:
+                written = write_proofs(report, text, target, prover, settings, console=console)
                 write_partial_proofs(report, target, console)
     except KeyboardInterrupt:
         if report is not None:
@@ -121,7 +128,7 @@ def answer_model(
     finally:
         console.status()
     code, table = infer_exit(result), check_table(report)
-    if target is not None and written is None and code is Exit.PROVED and proofs_of(report):
+    if target is not None and written is None and code is Exit.PROVED and report.proofs:
         code = Exit.INCOMPLETE
     if flags.reports:
         from tlaverify.frontends.cli.infer_report import write_reports

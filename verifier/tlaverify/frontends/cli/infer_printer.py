@@ -10,7 +10,7 @@ from tlaverify.api.documents.infer import infer_command
 from tlaverify.api.documents.models import configured_checks
 from tlaverify.frontends.cli.console import MAX_REMARKS, Console
 from tlaverify.kernel.term import Term
-from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
 from tlaverify.report.answers.coverage import action_rows, coverage_lines
 from tlaverify.report.answers.table import row_lines, success_line, summary, table_lines
@@ -26,9 +26,12 @@ class Printer:
     """Prints violations and proofs as they are found.  On a terminal, a live table stands below them.
 
     verbose  whether to print the stages of the searches, the lemmas, and the states that block a proof.
+    writes   whether the proofs will be written.  That changes their lemmas, so they are printed at the end.
     """
 
-    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
+    def __init__(self, question: Question, verbose: bool, console: Console, writes: bool = False) -> None:
+        self._writes = writes
+        self._postponed: list[Check] = []
         self._question, self._verbose, self._console = question, verbose, console
         self._lemmas: set[Term] = set()
         self._activities: dict[str, str] = {}
@@ -52,6 +55,9 @@ class Printer:
         """Print the table, and what to do about the open checks.  ``alone``: there is no other model."""
         console = self._console
         console.status()
+        for answer in report.answers:
+            if answer.check in self._postponed:
+                self._print_answer(answer)
         if console.quiet and report.conclusion is Conclusion.HOLDS:
             if alone or any(warning.severity == "warning" for warning in report.warnings):
                 console.conclude([success_line(report)])
@@ -76,8 +82,14 @@ class Printer:
         self._section(violation_lines(answer, self._console.text_width))
 
     def _on_answer(self, answer: CheckAnswer) -> None:
+        self._activities[answer.check.name] = answer.status.value
+        if self._writes and answer.attempt is not None and answer.attempt.proved:
+            self._postponed.append(answer.check)
+        else:
+            self._print_answer(answer)
+
+    def _print_answer(self, answer: CheckAnswer) -> None:
         name, attempt, console = answer.check.name, answer.attempt, self._console
-        self._activities[name] = answer.status.value
         if attempt is None or answer.check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY):
             return
         if self._verbose or (answer.violation is not None and not attempt.proved):

@@ -28,7 +28,6 @@ from tlaverify.report.formats import document
 from tlaverify.report.junit import checks_junit
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
-from tlaverify.search.infer.clauses.sentence import sentence
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Synthesised
 
@@ -180,10 +179,9 @@ def write_behaviour_reports(
 def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:
     """The graph of the goal and the lemmas, with an edge for each dependency."""
     goal = goal_name(problem)
-    names = {lemma: named.name for lemma, named in found.lemmas.items()}
+    lemmas = found.list_lemmas(goal)
     parts = [GraphNode(goal, show(unfold_head(problem.goal, problem.system.definitions)))]
-    parts += [GraphNode(named.name, show(named.formula), sentence(x)) for x, named in found.lemmas.items()]
-    needs = [
-        Need(goal if r.target is None else names[r.target], names[r.lemma], r.action) for r in found.reasons
-    ]
+    parts += [GraphNode(lemma.name, show(lemma.formula), lemma.sentence) for lemma in lemmas]
+    drawn = {part.name for part in parts}  # the types are not drawn
+    needs = [Need(target, x.name, action) for x in lemmas for target, action in x.needs if target in drawn]
     return LemmaDiagram(tuple(parts), tuple(needs))

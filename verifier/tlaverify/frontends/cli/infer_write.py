@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -60,50 +60,64 @@ def is_generated_file(file: Path) -> bool:
     return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
 
 
-def proofs_of(report: InferReport) -> dict[str, str]:
-    """The module with the proof of each proved check, by the check's name."""
-    return {a.check.name: a.attempt.proof for a in report.answers if a.attempt and a.attempt.proof}
+def prepare_proofs(
+    report: InferReport, file: Path, prover: Prover, settings: Settings, console: Console
+) -> tuple[InferReport, str | None]:
+    """Generate and check one module with all proofs.  Returns the report that describes it, and its text.
+
+    There is no text if the module fails, or if ``write_proofs`` would not replace the file.
+    """
+    if not report.proofs or (report.interrupted and file.exists()) or _must_stay(report, file):
+        return report, None
+    from tlaverify.check.proofs.recipe import Recipe
+    from tlaverify.search.repair.generate import generate_module
+    from tlaverify.search.repair.workbench import Workbench
+    from tlaverify.search.repair.written import describe_written
+
+    bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=console.status)
+    failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
+    unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
+    recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()))
+    generated = generate_module(bench, report, recipe)
+    if generated is None:
+        return report, None
+    return describe_written(report, generated, bench), generated.version.text
+
+
+def _list_roots(report: InferReport, settings: Settings) -> tuple[Path, ...]:
+    return Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots
+
+
+def _must_stay(report: InferReport, file: Path) -> bool:
+    """Whether a person has written or edited the file, or it has theorems for unselected checks."""
+    try:
+        require_generated(file)
+    except UsageProblem:
+        return True
+    return bool(report.question.properties) and _has_other_theorems(file, report.proofs)
 
 
 def write_proofs(
-    report: InferReport, file: Path, prover: Prover, settings: Settings, console: Console
+    report: InferReport, text: str | None, file: Path, prover: Prover, settings: Settings, console: Console
 ) -> str | None:
-    """Write one module with all proofs, after checking it.  Returns its path, or None.  Raises UsageProblem.
+    """Write the text from ``prepare_proofs``.  Returns the file's path, or None.  Raises UsageProblem.
 
     A generated module that has been edited, or has theorems for checks that are not selected, is repaired in
     place, and gets the theorems that it lacks.  An interrupted run replaces no module.
     """
-    from tlaverify.check.proofs.recipe import Recipe
-    from tlaverify.search.repair.generate import checked_module, found_proofs
-    from tlaverify.search.repair.workbench import Workbench
-
-    proofs = proofs_of(report)
+    proofs = report.proofs
     if not proofs:
         console.text(f"{file} is not written, because the property is not proved")
         return None
     if report.interrupted and file.exists():
         console.text(f"{file} is not replaced, because the run was interrupted")
         return None
-    roots = (Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots)
-    try:
-        require_generated(file)
-    except UsageProblem:
-        if not is_generated_file(file):
-            raise
-        return _update(report, file, roots, prover, settings, console=console)
-    if report.question.properties and _has_other_theorems(file, proofs):
-        return _update(report, file, roots, prover, settings, console=console)
-    bench = Workbench(file, roots, Workspace(), prover, status=console.status)
-    failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
-    unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)} - proofs.keys()
-    text = checked_module(
-        bench, [*found_proofs(report).values()], Recipe(_command(report, file), frozenset(unproved))
-    )
-    console.status()
+    if text is None and _must_stay(report, file) and is_generated_file(file):
+        return _update(report, file, _list_roots(report, settings), prover, settings, console=console)
+    require_generated(file)
     if text is None:
         console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
-    _note_assumptions(report, bench.read(text), console)
     write_generated(file, text)
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
@@ -122,7 +136,7 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
             console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
 
 
-def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
+def _has_other_theorems(file: Path, proofs: Iterable[str]) -> bool:
     """Whether the generated module in ``file`` has theorems for checks without a new proof."""
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
@@ -135,10 +149,10 @@ def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
 
 def _note_assumptions(report: InferReport, version: Version, console: Console) -> None:
     """Name the theorems that assume more in the written module than the table has said."""
-    from tlaverify.search.repair.generate import found_proofs, gained_assumptions
+    from tlaverify.search.repair.written import find_unreported_assumptions
 
-    for name, proof in found_proofs(report).items():
-        if gained := gained_assumptions(version, proof):
+    for name in report.proofs:
+        if gained := find_unreported_assumptions(report, name, version):
             console.text(
                 f"note: in {version.module.name}, the proof of {name} also assumes {', '.join(gained)}"
             )
@@ -153,7 +167,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.search.repair.generate import found_proofs, text_of, theorem_for
+    from tlaverify.search.repair.generate import theorem_for, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
 
@@ -161,7 +175,10 @@ def _update(
     options = RepairOptions(
         assumed=report.question.assumed,
         digests=definition_digests(settings.ledger_folder),
-        proofs={name: text_of(p, Workspace(), prover) for name, p in found_proofs(report).items()},
+        proofs={
+            name: write_single_proof(report, name, attempt, Workspace(), prover)
+            for name, attempt in report.proofs.items()
+        },
         max_states=0,
         skipped=settings.skip_models,
     )
@@ -175,7 +192,7 @@ def _update(
         console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None
     version = Workbench(file, roots, Workspace(), prover).read(result.after)
-    if missing := [name for name, p in found_proofs(report).items() if theorem_for(version, p) is None]:
+    if missing := [n for n in report.proofs if theorem_for(version, report, n) is None]:
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)

@@ -19,14 +19,18 @@ from tlaverify.report.answers.coverage import action_rows
 from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
 from tlaverify.report.answers.table import summary
-from tlaverify.report.answers.text import expand_conjunct, goal_name
+from tlaverify.report.answers.text import goal_name
 from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
-from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.learn.reasons import TYPES
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.open_step import OpenStep
-from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.outcome import (
+    Falsified,
+    Inconclusive,
+    Inference,
+    Synthesised,
+    describe_lemma,
+)
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.solvers.schedule.result import Result
 
@@ -281,14 +285,14 @@ def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) 
     elif isinstance(outcome, Synthesised) and outcome.checked.unproved:
         missing = missing_assumptions(problem, outcome)
     definitions = problem.system.definitions
-    unused = outcome.unused_assumptions if isinstance(outcome, Synthesised) else ()
+    assumed = outcome.list_assumptions(problem) if isinstance(outcome, Synthesised) else problem.assumptions()
     return replace(
         invariant,
         module=problem.additions.module or problem.system.module.name,
         specification=problem.system.name,
         property=NamedFormula(goal_name(problem), _flat(unfold_head(problem.goal, definitions))),
         types=NamedFormula(problem.typing.name, _flat(unfold_head(problem.typing.formula, definitions))),
-        assumptions=_name_formulas(problem.assumptions(unused)),
+        assumptions=_name_formulas(assumed),
         unsaid=[_flat(formula) for formula in missing],
         lemmas=_describe_lemmas(problem, outcome),
         open=_describe_open_step(outcome.open)
@@ -302,17 +306,10 @@ def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
     if isinstance(outcome, Falsified):
         return []
     if isinstance(outcome, Inconclusive):
-        return [LemmaJson(named.name, _flat(expand_conjunct(problem, named)), ()) for named in outcome.lemmas]
-    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
-    names.update((lemma, named.name) for lemma, named in outcome.lemmas.items())
-    return [
-        LemmaJson(
-            named.name,
-            _flat(expand_conjunct(problem, named)),
-            [NeedJson(names[r.target], r.action) for r in outcome.reasons if r.lemma == lemma],
-        )
-        for lemma, named in outcome.lemmas.items()
-    ]
+        lemmas = tuple(describe_lemma(lemma, problem) for lemma in outcome.lemmas)
+    else:
+        lemmas = outcome.list_lemmas(goal_name(problem))
+    return [LemmaJson(x.name, _flat(x.formula), [NeedJson(*need) for need in x.needs]) for x in lemmas]
 
 
 def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, MutableSet
+from dataclasses import replace
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
@@ -52,11 +53,8 @@ def property_lines(
         if temporal.checked is None or not isinstance(outcome, Synthesised):
             yield from outcome_lines(problem, outcome, width, quiet, shown=shown)
             return
-        for lemma in () if quiet else outcome.lemmas.values():
-            known = shown is not None and lemma.formula in shown
-            yield from ("", f"{lemma.name}, as above") if known else lemma_lines(problem, lemma, width)
-            if shown is not None:
-                shown.add(lemma.formula)
+        if not quiet:  # the search does not tell for which premise a lemma is needed
+            yield from lemma_lines((replace(x, needs=()) for x in outcome.list_lemmas(name)), width, shown)
         yield from _verdict(name, attempt, temporal.checked, width)
     yield from missing_lines(name, attempt, width)
 
@@ -165,11 +163,9 @@ def proved_line(name: str, attempt: ProofAttempt) -> str:
     if isinstance(outcome, Synthesised):
         if checked is None:
             return proved_sentence(name, outcome)
-        how = f"with {plural(len(outcome.lemmas), 'lemma')}" if outcome.lemmas else "without lemmas"
-    else:
-        how = "by the strategies of verify prove"
+        return proved_sentence(name, replace(outcome, checked=checked, states=0))
     count = "" if checked is None else f" ({plural(len(checked.results), 'obligation')})"
-    return f"{name} is proved for constants of every size, {how}{count}"
+    return f"{name} is proved for constants of every size, by the strategies of verify prove{count}"
 
 
 def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> Iterator[str]:

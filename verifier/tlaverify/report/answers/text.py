@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator, MutableSet
+from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final
 
 from tlaverify.check.session.consistency import fact_label
@@ -14,12 +14,16 @@ from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.learn.reasons import TYPES
 from tlaverify.search.infer.premises.model_assumptions import instantiated
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.certify.plan import Conjunct
-from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.outcome import (
+    Falsified,
+    Inconclusive,
+    Inference,
+    Synthesised,
+    UsedLemma,
+    describe_lemma,
+)
 
 _MAX_SHOWN: Final = 12
 """The number of lemmas to print after an unsuccessful search."""
@@ -70,20 +74,26 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
             yield from textwrap.wrap(note, width)
 
 
-def lemma_lines(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
-    yield ""
-    yield f"{named.name} =="
-    yield "  " + show(expand_conjunct(problem, named), width, 2)
-
-
-def expand_conjunct(problem: Problem, named: Conjunct) -> Term:
-    """The formula of a part of the invariant; a name that the module defines for it is expanded."""
-    return unfold_head(named.formula, problem.system.definitions) if named.defined else named.formula
+def lemma_lines(
+    lemmas: Iterable[UsedLemma], width: int, shown: MutableSet[Term] | None = None
+) -> Iterator[str]:
+    """The definitions of the lemmas, and what they are needed for.  For ``shown`` see ``outcome_lines``."""
+    for lemma in lemmas:
+        yield ""
+        if shown is not None and lemma.formula in shown:
+            yield f"{lemma.name}, as above"
+            continue
+        if shown is not None:
+            shown.add(lemma.formula)
+        yield f"{lemma.name} =="
+        yield "  " + show(lemma.formula, width, 2)
+        for target, action in lemma.needs:
+            purpose = f"{action} to preserve " if action else ""
+            yield f"     needed for {purpose}{target}"
 
 
 def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[str]:
-    for named in stuck.lemmas[:_MAX_SHOWN]:
-        yield from lemma_lines(problem, named, width)
+    yield from lemma_lines((describe_lemma(lemma, problem) for lemma in stuck.lemmas[:_MAX_SHOWN]), width)
     if len(stuck.lemmas) > _MAX_SHOWN:
         yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
     yield ""
@@ -111,25 +121,15 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
 def _proof_lines(
     problem: Problem, found: Synthesised, width: int, quiet: bool, shown: MutableSet[Term] | None
 ) -> Iterator[str]:
-    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
-    names.update((x, n.name) for x, n in found.lemmas.items())
-    for lemma, named in () if quiet and not found.checked.unproved else found.lemmas.items():
-        if shown is not None and named.formula in shown:
-            yield from ("", f"{named.name}, as above")
-            continue
-        if shown is not None:
-            shown.add(named.formula)
-        yield from lemma_lines(problem, named, width)
-        for reason in found.reasons:
-            if reason.lemma == lemma:
-                purpose = f"{reason.action} to preserve " if reason.action else ""
-                yield f"     needed for {purpose}{names[reason.target]}"
+    name = goal_name(problem)
+    if not quiet or found.checked.unproved:
+        yield from lemma_lines(found.list_lemmas(name), width, shown)
     if not quiet:
         yield ""
     yield from _assumption_lines(problem, found, width)
     steps, left = len(found.checked.results), found.checked.unproved
     if not left:
-        yield from textwrap.wrap(proved_sentence(names[None], found), width)
+        yield from textwrap.wrap(proved_sentence(name, found), width)
         return
     if found.checked.interrupted:
         yield f"interrupted: {len(left)} of {steps} obligations unfinished"
@@ -138,9 +138,9 @@ def _proof_lines(
     if not any(isinstance(r.verdict, Refuted) for r in left):
         upto = f" (up to {sizes})" if sizes else ""
         lemmas = " with these lemmas" if found.lemmas else ""
-        said = f"{names[None]} is inductive{lemmas} in all instances examined{upto}"
+        said = f"{name} is inductive{lemmas} in all instances examined{upto}"
         if not found.inductive:
-            said = f"the SAT solver could not decide whether {names[None]} is inductive{lemmas}"
+            said = f"the SAT solver could not decide whether {name} is inductive{lemmas}"
         yield from textwrap.wrap(f"{said}; what blocks a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
     for result in left:
@@ -158,9 +158,12 @@ def _proof_lines(
 
 def proved_sentence(name: str, found: Synthesised) -> str:
     """The verdict for a complete proof."""
-    how = f"with {plural(len(found.lemmas), 'lemma')}" if found.lemmas else "without lemmas"
+    lemmas = found.list_lemmas(name)
+    how = f"with {plural(len(lemmas), 'lemma')}" if lemmas else "without lemmas"
     how = f"for each of its {found.states} states" if found.states else how
-    obligations = plural(len(found.checked.results), "obligation")
+    obligations = plural(
+        found.written.obligations if found.written else len(found.checked.results), "obligation"
+    )
     said = f"{name} is proved for constants of every size, {how} ({obligations})"
     if not found.unmet:
         return said
@@ -172,7 +175,7 @@ def proved_sentence(name: str, found: Synthesised) -> str:
 def _assumption_lines(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
     """The assumptions of the proof.  Those that the module lacks are printed such that they can be copied
     into it."""
-    given = list(problem.assumptions(found.unused_assumptions))
+    given = found.list_assumptions(problem)
     models = {n for n in problem.additions.assumed.values() if n != "--assume"}
     if own := [(name, formula) for name, formula in given if name not in models]:
         yield "assumed:"

@@ -14,6 +14,7 @@ from tlaverify.search.answers.subject import Question, Subject
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
     from tlaverify.search.infer.problem.problem import Problem
+    from tlaverify.search.invariance.certify.check import Checked
     from tlaverify.search.invariance.outcome import Inference
     from tlaverify.search.properties.outcome import PropertyOutcome
 
@@ -51,6 +52,16 @@ class ProofAttempt:
     @property
     def proved(self) -> bool:
         return self.proof is not None
+
+    @property
+    def checked(self) -> Checked:
+        """The proof with the results of its steps.  Only a ``proved`` attempt is sure to have one."""
+        from tlaverify.search.invariance.outcome import Synthesised
+
+        if self.temporal is not None and self.temporal.checked is not None:
+            return self.temporal.checked
+        assert isinstance(self.outcome, Synthesised)
+        return self.outcome.checked
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,6 +133,11 @@ class InferReport:
     warnings: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0
+
+    @property
+    def proofs(self) -> dict[str, ProofAttempt]:
+        """The attempts that have a proof, by the names of their checks."""
+        return {a.check.name: a.attempt for a in self.answers if a.attempt and a.attempt.proved}
 
     @property
     def first_violation(self) -> Violation | None:

@@ -32,6 +32,7 @@ from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.subject import Question, Subject
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.turns import BudgetSpent
+from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
 from tlaverify.search.infer.premises.model_assumptions import (
@@ -46,7 +47,6 @@ from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
 from tlaverify.search.invariance.certify.check import ProofChecker
-from tlaverify.search.invariance.certify.helpers import is_large
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import partial_proof
 from tlaverify.search.invariance.stages import infer

@@ -13,20 +13,16 @@ from typing import Final, TypeAlias
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
+from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS
+from tlaverify.search.graph.facts.helpers import Helpers, unexpanded
+from tlaverify.search.graph.facts.library_facts import triggered_facts
 from tlaverify.search.inductive.checker import CellChecker, CellEffort, ElaboratedProof
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
 from tlaverify.search.infer.problem.counting import counted_sets, without_counting
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.certify.finite_sets import (
-    FIRST_FACTS,
-    is_about_sizes,
-    other_facts,
-    with_first_facts,
-)
-from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
-from tlaverify.search.invariance.certify.library_facts import triggered_facts
+from tlaverify.search.invariance.certify.choose_facts import is_about_sizes, other_facts, with_first_facts
 from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
 
 _FEW_CELLS: Final = 36

@@ -26,13 +26,14 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.term import Level, Term, builtin
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.cells import Cell, join_steps
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.table import Column
 from tlaverify.search.infer.problem.counting import without_counting
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
-from tlaverify.search.invariance.certify.proof import ProofBuilder, join_cases
+from tlaverify.search.invariance.certify.proof import ProofBuilder
 
 WHOLE: Final = ""
 """Stands for all conjuncts, in the key of a whole column."""
@@ -126,12 +127,12 @@ class CellProofBuilder(ProofBuilder):
             return self.statement(CellKey(self.whole, key.column), [self.whole])
         if column.kind == "init":
             return f"{self.operand(self._system.init)} => {key.conjunct}"
-        return " /\\ ".join([*premises, self._step(key.column)]) + f" => {key.conjunct}'"
+        return Cell(key.conjunct, tuple(premises), self._step(key.column)).statement
 
     def _claim(self, key: CellKey) -> str:
         cell = self._cells[key]
         if cell.implied_by:
-            return " /\\ ".join(f"{name}'" for name in cell.implied_by) + f" => {key.conjunct}'"
+            return Cell(key.conjunct, primed=cell.implied_by).statement
         return self.statement(key, cell.premises)
 
     def _step(self, column: int) -> str:
@@ -201,15 +202,14 @@ class CellProofBuilder(ProofBuilder):
         keys = [CellKey(conjunct, column) for column in range(1, len(self._columns))]
         numbers = {key: n for n, key in enumerate((key for key in keys if key in self._cells), 1)}
         self.steps.update({key: f"{self._name}!{name}!<1>{number}" for key, number in numbers.items()})
-        cases = [(self._claim(key), self._cell(key)) for key in numbers]
-        proof = join_cases(1, cases, () if is_partial else self.called(self._above_actions()))
+        cases = [DraftStep(str(number), self._claim(key), self._cell(key)) for key, number in numbers.items()]
+        proof = join_steps(cases, () if is_partial else self.called(self._above_actions()))
         if is_partial:
             step = "(" + " \\/ ".join(self._step(key.column) for key in numbers) + ")"
-        primed = dict.fromkeys(f"{other}'" for key in numbers for other in self._cells[key].implied_by)
+        primed = dict.fromkeys(other for key in numbers for other in self._cells[key].implied_by)
         used = {premise for key in numbers for premise in self._cells[key].premises}
-        statement = (
-            " /\\ ".join([*(c for c in self._conjuncts if c in used), step, *primed]) + f" => {conjunct}'"
-        )
+        premises = tuple(other for other in self._conjuncts if other in used)
+        statement = Cell(conjunct, premises, step, tuple(primed)).statement
         return self._own(name, statement, proof)
 
     def _cell(self, key: CellKey) -> Draft:

@@ -2,19 +2,52 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from dataclasses import field, replace
 from typing import TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.learn.reasons import Reason
+from tlaverify.search.infer.clauses.sentence import sentence
+from tlaverify.search.infer.learn.reasons import TYPES, Reason
+from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.apart import Apart
 from tlaverify.search.invariance.certify.check import Checked
 from tlaverify.search.invariance.certify.plan import Conjunct, ProofPlan
 from tlaverify.search.invariance.open_step import OpenStep
+
+
+@dataclass(frozen=True, slots=True)
+class UsedLemma:
+    """A lemma as all reports show it.
+
+    needs     what it is needed for: each conjunct, with an action that would break it, if one is known.
+    sentence  the lemma in English; empty if it is too complex.
+    """
+
+    name: str
+    formula: Term
+    needs: tuple[tuple[str, str], ...] = ()
+    sentence: str = ""
+
+
+def describe_lemma(lemma: Conjunct, problem: Problem) -> UsedLemma:
+    """If the lemma is a definition of the user's, show its body."""
+    if lemma.defined:
+        return UsedLemma(lemma.name, unfold_head(lemma.formula, problem.system.definitions))
+    return UsedLemma(lemma.name, lemma.formula)
+
+
+@dataclass(frozen=True, slots=True)
+class ProofSummary:
+    """What a theorem of a written module rests on.  Each assumption comes with its name or origin."""
+
+    lemmas: tuple[UsedLemma, ...]
+    assumptions: tuple[tuple[str, Term], ...]
+    obligations: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +62,7 @@ class Synthesised:
     unmet        assumptions for which neither a model nor a contradiction was found.
     states       the number of states if the proof enumerates them; else 0.
     interrupted  whether Ctrl-C came after the proof was checked.
+    written      the proof in the written module, which the reports then describe.
     """
 
     checked: Checked
@@ -40,6 +74,26 @@ class Synthesised:
     unmet: tuple[Hypothesis, ...] = ()
     states: int = 0
     interrupted: bool = False
+    written: ProofSummary | None = None
+
+    def list_lemmas(self, goal: str) -> tuple[UsedLemma, ...]:
+        """The lemmas for a report, in which the property is called ``goal``."""
+        if self.written is not None:
+            return self.written.lemmas
+        names: dict[Lemma | None, str] = {None: goal, TYPES: "the types"}
+        names.update((lemma, conjunct.name) for lemma, conjunct in self.lemmas.items())
+        found = []
+        for lemma, conjunct in self.lemmas.items():
+            needs = tuple((names[r.target], r.action) for r in self.reasons if r.lemma == lemma)
+            described = describe_lemma(conjunct, self.checked.plan.problem)
+            found.append(replace(described, needs=needs, sentence=sentence(lemma)))
+        return tuple(found)
+
+    def list_assumptions(self, problem: Problem) -> tuple[tuple[str, Term], ...]:
+        """What the proof assumes, as in ``Problem.assumptions``."""
+        if self.written is not None:
+            return self.written.assumptions
+        return tuple(problem.assumptions(self.unused_assumptions))
 
     @property
     def unused_assumptions(self) -> frozenset[Term]:

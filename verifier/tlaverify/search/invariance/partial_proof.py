@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.search.invariance.certify.check import ProofChecker
-from tlaverify.search.invariance.certify.finite_sets import with_first_facts
+from tlaverify.search.invariance.certify.choose_facts import with_first_facts
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 
 _BUDGET_SHARE: Final = 0.1

@@ -17,6 +17,7 @@ from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
+from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.facts import Citable, relevant, symbols_in
 from tlaverify.search.proof_search.premise_selection import (
@@ -29,7 +30,7 @@ from tlaverify.search.proof_search.premise_selection import (
     temporal_selections,
     without_other_conjuncts,
 )
-from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver, Effort
+from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver
 from tlaverify.search.proof_search.shapes import needs_induction, terms_assumed
 
 _COMPLETE_INDEX: Final = 1

@@ -18,8 +18,9 @@ from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
+from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises
-from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, Effort, OutOfBudget
+from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import terms_assumed
 
 LEAF_SHARE: Final = 0.05

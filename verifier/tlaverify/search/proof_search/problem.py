@@ -18,12 +18,13 @@ from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_built
 from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, Minimiser
 from tlaverify.search.proof_search.premise_selection import helpful_steps
-from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
+from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver
 from tlaverify.search.proof_search.shapes import implication
 
 OPEN: Final = OpenLeaf()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import compress
 from typing import Final
 
@@ -13,6 +13,7 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
 from tlaverify.search.engine.checker import Checker
+from tlaverify.search.engine.effort import Effort
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import probing
@@ -35,20 +36,6 @@ _TIMEOUT_SECONDS: Final = 15.0
 
 class OutOfBudget(Exception):
     """The budget for the search is used up."""
-
-
-@dataclass(frozen=True, slots=True)
-class Effort:
-    """The solver settings and the budget of one query.
-
-    portfolio  the name of the portfolio to run.
-    factor     multiplies the portfolio's budgets.
-    encodings  the encodings to use; None for all.
-    """
-
-    portfolio: str
-    factor: float
-    encodings: tuple[str, ...] | None = None
 
 
 TYPED: Final = Effort("probe", 1.0, ("typed-def",))
@@ -114,14 +101,7 @@ class BudgetedProver:
             return []
         if self.spent >= self.budget - self.kept:
             raise OutOfBudget
-        options = replace(
-            self._options,
-            portfolio=effort.portfolio,
-            budget=self._options.budget * effort.factor,
-            encodings=effort.encodings or self._options.encodings,
-            refuter=refuter,
-            trial=True,
-        )
+        options = replace(effort.apply(self._options), refuter=refuter, trial=True)
         # A proof with other options would mislead ``_effort_for_similar``.
         is_new = [self._checker.known(o, options, any_effort=False) is None for o in obligations]
         results = self._checker.check(obligations, options, any_effort=False)

@@ -15,6 +15,7 @@ ordinary checker proves the final text, and ``protected`` rejects a text that sa
     lemmas       search for the lemmas that an invariant lacks
     steps        remove needless steps, and search for proofs of open ones
     generate     the proof module of a model
+    written      make the report of ``verify infer`` describe that module
     regenerate   replace generated theorems that nothing else repairs
     run          the order of the repairs, and the search for violations
 """

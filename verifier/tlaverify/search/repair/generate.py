@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 import textwrap
 from collections import Counter
-from collections.abc import Iterable, Sequence, Set
-from dataclasses import replace
+from collections.abc import Iterable, Mapping, Sequence, Set
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
@@ -14,24 +14,49 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.check.session.certificate import Conjecture, mismatch
+from tlaverify.check.session.certificate import Conjecture, certify_module, mismatch
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.kernel.term import Level
+from tlaverify.kernel.term import Level, Term, builtin
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
+from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
-from tlaverify.search.answers.answer import InferReport
+from tlaverify.search.answers.answer import InferReport, ProofAttempt
+from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
+from tlaverify.search.engine.checker import Checker
+from tlaverify.search.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
+from tlaverify.search.graph.counting import cite_counting_lemmas
+from tlaverify.search.graph.graph import ProofGraph
+from tlaverify.search.graph.guards import use_common_guard
+from tlaverify.search.graph.minimise import drop_unreached_definitions, minimise_steps
+from tlaverify.search.graph.outline import Outline
+from tlaverify.search.graph.reasons import explain_lemmas
+from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.writer import write_proof
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import with_theorem, with_units
-from tlaverify.search.repair.polish.found import ProofOfCheck
-from tlaverify.search.repair.polish.run import polished, proves_all
-from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import inductions, name_of, named_units, names_in, substeps, used_by
+from tlaverify.search.repair.statements import inductions, name_of, names_in, substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MIN_STEPS_FOR_USE: Final = 3
 """An action moves to a common USE if this many steps expand it."""
+
+
+@dataclass(frozen=True, slots=True)
+class GeneratedModule:
+    """A proof module, and the graph that it was written from, if any.
+
+    theorems  the name of the theorem of each check.
+    roots     for each theorem, the rows of the graph that it needs.
+    """
+
+    version: Version
+    theorems: Mapping[str, str]
+    graph: ProofGraph | None
+    roots: Mapping[str, Sequence[str]]
 
 
 def theorem_name(check: str) -> str:
@@ -40,57 +65,165 @@ def theorem_name(check: str) -> str:
     return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
 
 
-def found_proofs(report: InferReport) -> dict[str, ProofOfCheck]:
-    """The proof of each proved check, by the check's name."""
-    proved = (a for a in report.answers if a.attempt is not None and a.attempt.proved)
-    return {
-        a.check.name: ProofOfCheck.of(theorem_name(a.check.name), a, report.subject.system) for a in proved
-    }
+def _state_conjecture(report: InferReport, name: str) -> Conjecture:
+    """What the theorem for the named check must say."""
+    system = report.subject.system
+    check = next(a.check for a in report.answers if a.check.name == name and a.attempt and a.attempt.proved)
+    claim = check.formula or builtin("ENABLED", system.next)
+    if check.kind is not CheckKind.PROPERTY:
+        claim = builtin("[]", claim)
+    return Conjecture(system.module, builtin("=>", system.specification, claim))
 
 
-def checked_module(bench: Workbench, proofs: Sequence[ProofOfCheck], recipe: Recipe) -> str | None:
-    """One module from the proofs of single checks.
+def generate_module(bench: Workbench, report: InferReport, recipe: Recipe) -> GeneratedModule | None:
+    """One module with all proofs of the report, which must have at least one.
 
     Returns None unless the result is fully proved, has a theorem for each check, and adds no assumption.
     """
-    version = polished(bench, proofs, lambda plain: _with_actions_listed_once(bench, plain))
-    if version is None:  # keep the steps exactly as the searches have proved them
-        version = bench.read(proofs[0].checked.text)
-        for proof in proofs[1:]:
-            version = (
-                bench.read(with_units(version, proof.checked.text, proof.theorem))
-                if version.readable
-                else version
-            )
-    line = version.editor.offset(2)
-    version = bench.edited(version, [Edit(line, line, f"{recipe.comment()}\n")])
-    version = _noted(bench, version, UNPROVED, sorted(recipe.unproved))
-    version = _noted(bench, version, THEOREMS, _theorem_names(version))
-    if not proves_all(bench, version, proofs):
-        return None
+    proofs = report.proofs
+    generated = _write_from_graph(bench, report, proofs, recipe)
+    if generated is None:
+        appended = _add_header(bench, _append_proofs(bench, proofs), recipe)
+        if not _proves_all(bench, appended, report, proofs):
+            return None
+        generated = GeneratedModule(appended, {}, None, {})
+    version = generated.version
     # The Toolbox overwrites its module, so the proof should not depend on it.
-    model = proofs[0].conjecture.module
+    model = report.subject.system.module
     if specification := toolbox_specification(Path(model.path)):
         direct = bench.read(
             version.text.replace(f"\nEXTENDS {model.name},", f"\nEXTENDS {specification},", 1)
         )
-        if proves_all(bench, direct, proofs):
-            return direct.text
-    return version.text
+        if _proves_all(bench, direct, report, proofs):
+            version = direct
+    return replace(generated, version=version)
 
 
-def text_of(proof: ProofOfCheck, workspace: Workspace, prover: Prover) -> str:
-    """A module with just this proof, from which a repair can take lemmas and steps."""
-    module = proof.checked.module
-    version = polished(Workbench(module.path, module.roots, workspace, prover), [proof])
-    return (version or proof.checked).text
+def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
+    line = version.editor.offset(2)
+    version = bench.edited(version, [Edit(line, line, f"{recipe.comment()}\n")])
+    version = _list_in_header(bench, version, UNPROVED, sorted(recipe.unproved))
+    return _list_in_header(bench, version, THEOREMS, _theorem_names(version))
+
+
+def write_single_proof(
+    report: InferReport, name: str, attempt: ProofAttempt, workspace: Workspace, prover: Prover
+) -> str:
+    """A module with just this proof of the named check, from which a repair can take lemmas and steps."""
+    module = attempt.checked.module
+    bench = Workbench(module.path, module.roots, workspace, prover)
+    generated = _write_from_graph(bench, report, {name: attempt}, recipe=None)
+    return generated.version.text if generated else attempt.checked.text
+
+
+def prove_without(
+    attempt: ProofAttempt, assumptions: Sequence[Term], workspace: Workspace, prover: Prover
+) -> ProofAttempt | None:
+    """The same proof of an invariant without these assumptions; None if a step needs them.
+
+    A search has little time to test which assumptions it has used.  Raises KeyboardInterrupt.
+    """
+    if not assumptions:
+        return attempt
+    if attempt.temporal is not None or not isinstance(attempt.outcome, Synthesised):
+        return None
+    plan, module = attempt.checked.plan, attempt.checked.module
+    checker = ProofChecker(
+        module.path, tuple(module.roots), workspace, Checker(prover), effort=0.5, brief=True
+    )
+    checked = checker.check(replace(plan, left_out=plan.left_out.union(assumptions)))
+    if checked.interrupted:
+        raise KeyboardInterrupt
+    if checked.unproved:
+        return None
+    kept = tuple((origin, f) for origin, f in attempt.assumptions if f not in checked.plan.left_out)
+    outcome = replace(attempt.outcome, checked=checked)
+    return replace(attempt, outcome=outcome, proof=checked.text, assumptions=kept)
+
+
+def _write_from_graph(
+    bench: Workbench, report: InferReport, proofs: Mapping[str, ProofAttempt], recipe: Recipe | None
+) -> GeneratedModule | None:
+    """The most readable module that is fully proved and has the theorem of each proof; None if there is none.
+
+    recipe  None for a repair, which looks for the property among the conjuncts of the invariant.
+    """
+    checks = sorted(proofs, key=lambda name: proofs[name].temporal is not None)  # the invariants come first
+    named = [(theorem_name(name), proofs[name]) for name in checks]
+    for attempt in proofs.values():
+        bench.learn(attempt.checked.obligations, attempt.checked.results)
+    for restate, shorten in ((True, True), (False, True), (False, False)):
+        simpler = simplify_lemmas((proofs[name] for name in checks), bench.trials) if restate else {}
+        graph, outline = collect_proofs(named, simpler, abbreviate=shorten)
+        if shorten:
+            _shorten(graph, outline, bench.trials, is_final=recipe is not None, restate=restate)
+        else:
+            explain_lemmas(graph, outline, bench.trials)
+        version = bench.read(write_proof(graph, outline).text())
+        if version.errors:
+            continue
+        if recipe is not None:
+            version = _add_header(bench, _list_actions_once(bench, version) if shorten else version, recipe)
+        if _proves_all(bench, version, report, proofs):
+            return GeneratedModule(
+                version, dict(zip(checks, outline.theorems, strict=True)), graph, outline.theorems
+            )
+    return None
+
+
+def _shorten(graph: ProofGraph, outline: Outline, trials: Trials, is_final: bool, restate: bool) -> None:
+    """``restate``: whether to make the changes that a later theorem may not survive."""
+    outline.drop_repeated_assumptions()
+    drop_weaker_types(graph, outline, trials)
+    if restate:
+        use_common_guard(graph, outline, trials)
+    drop_implied_lemmas(graph, outline, trials, goals=is_final and restate)
+    minimise_steps(graph, outline, trials)
+    explain_lemmas(graph, outline, trials)
+    cite_counting_lemmas(graph, outline, trials)
+    if is_final:
+        derive_goals(graph, outline)
+    drop_unreached_definitions(graph, outline, trials)
+    outline.nest_facts(graph.system)
+
+
+def _append_proofs(bench: Workbench, proofs: Mapping[str, ProofAttempt]) -> Version:
+    """Keep the steps exactly as the searches have proved them."""
+    first, *others = proofs
+    version = bench.read(proofs[first].checked.text)
+    for name in others:
+        if version.readable:
+            version = bench.read(with_units(version, proofs[name].checked.text, theorem_name(name)))
+    return version
+
+
+def _proves_all(
+    bench: Workbench, version: Version, report: InferReport, proofs: Mapping[str, ProofAttempt]
+) -> bool:
+    """Whether each step is proved, and the certificate finds each proof's theorem and no new ASSUME."""
+    if not version.readable or version.errors:
+        return False
+    assumed = tuple(formula for attempt in proofs.values() for _, formula in attempt.assumptions)
+    questions = [replace(_state_conjecture(report, name), assumptions=assumed) for name in proofs]
+    for name, asked in zip(proofs, questions, strict=True):
+        likely_first = sorted(version.module.theorems, key=lambda t: t.id != theorem_name(name))
+        if all(mismatch(asked, version.module, theorem.statement) for theorem in likely_first):
+            return False
+    if not all(bench.result(obligation).proved for obligation in bench.suspects(version)):
+        return False
+    # This audits the citations of all theorems, and compares the last one again.
+    results = [bench.result(obligation) for obligation in version.obligations]
+    certificates = (
+        certify_module(asked, version.snapshot, results, bench.prover) for asked in reversed(questions)
+    )
+    return any(certificate.objection is None for certificate in certificates)
 
 
 def _theorem_names(version: Version) -> list[str]:
     return [u.name for u in version.editor.tree.units if isinstance(u, ast.Theorem) and u.name]
 
 
-def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
+def _list_actions_once(bench: Workbench, version: Version) -> Version:
     """Move the actions from the DEF lists of the consecution to one USE.  A change then edits one line."""
     editor, edits = version.editor, list[Edit]()
     for induction in inductions(editor.tree) if version.readable else ():
@@ -134,7 +267,7 @@ def add_theorem(
 ) -> Version:
     """Add the last theorem of the module ``proof`` to a generated module, under this name."""
     larger, before = _with_theorem(bench, version, name, proof, protected), _theorem_names(version)
-    return _noted(bench, larger, THEOREMS, (n for n in _theorem_names(larger) if n not in before))
+    return _list_in_header(bench, larger, THEOREMS, (n for n in _theorem_names(larger) if n not in before))
 
 
 def _with_theorem(
@@ -159,27 +292,14 @@ def has_theorem_of(version: Version, proof: Version) -> bool:
     return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
 
 
-def theorem_for(version: Version, proof: ProofOfCheck) -> ast.Theorem | None:
-    """The theorem of ``version`` that states what the proof has proved."""
-    bare = replace(version.module, assumes=())
-    return next(
-        (t.node for t in bare.theorems if mismatch(proof.conjecture, bare, t.statement) is None), None
-    )
+def theorem_for(version: Version, report: InferReport, name: str) -> ast.Theorem | None:
+    """The theorem of ``version`` that states the named check."""
+    asked, bare = _state_conjecture(report, name), replace(version.module, assumes=())
+    likely_first = sorted(bare.theorems, key=lambda theorem: theorem.id != theorem_name(name))
+    return next((t.node for t in likely_first if mismatch(asked, bare, t.statement) is None), None)
 
 
-def gained_assumptions(version: Version, proof: ProofOfCheck) -> list[str]:
-    """The module's own ASSUMEs on which the proof's theorem rests, although the proof did without them."""
-    if (theorem := theorem_for(version, proof)) is None:
-        return []
-    module, units = version.module, named_units(version.editor.tree)
-    cited = used_by(names_in(theorem), units) & units.keys()
-    assert proof.checked.module.program is not None
-    own = proof.checked.module.program.main
-    needed = {digest(a.statement, own) for a in own.assumes}
-    return [a.name for a in module.assumes if a.name in cited and digest(a.statement, module) not in needed]
-
-
-def _noted(bench: Workbench, version: Version, mark: str, names: Iterable[str]) -> Version:
+def _list_in_header(bench: Workbench, version: Version, mark: str, names: Iterable[str]) -> Version:
     """List the names that are not listed yet, in comments with this mark below the command."""
     known = listed_after(mark, version.text)
     new = ", ".join(name for name in names if name not in known)

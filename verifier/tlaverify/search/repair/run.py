@@ -32,7 +32,13 @@ from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.repair.assumptions import with_assumptions, without_unused
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.generate import add_theorem, found_proofs, has_theorem_of, text_of, theorem_name
+from tlaverify.search.repair.generate import (
+    add_theorem,
+    has_theorem_of,
+    prove_without,
+    theorem_name,
+    write_single_proof,
+)
 from tlaverify.search.repair.names import Evidence, follow_names, unknown_name
 from tlaverify.search.repair.protected import (
     Protection,
@@ -401,11 +407,10 @@ class _ModuleRepairer:
         module = answer.attempt.problem.system.module
         present = {digest(a.statement, program.main) for a in program.main.assumes}
         unasked = [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]
-        found = found_proofs(report)[answer.check.name]
-        if (proof := found.without(unasked, workspace, bench.prover) if unasked else found) is None:
+        if (proof := prove_without(answer.attempt, unasked, workspace, bench.prover)) is None:
             self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
             return None
-        return text_of(proof, workspace, bench.prover)
+        return write_single_proof(report, answer.check.name, proof, workspace, bench.prover)
 
     def _add_check(self, version: Version, name: str, proof: str, protected: Set[str]) -> Version:
         """Add the theorem for a check.  If the Toolbox's module defines the check, extend that, too."""

@@ -19,6 +19,8 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.outline import step_names
 from tlaverify.search.engine.checker import Checker
+from tlaverify.search.engine.effort import FIRST_PASSES
+from tlaverify.search.graph.trials import Trials
 from tlaverify.search.repair.statements import Provable, substeps
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
@@ -115,8 +117,9 @@ class Workbench:
         self.status: Final = status
         self._stored: Final = stored
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
-        self._quick: Final = replace(self._full, portfolio="first", refuter="")
+        self._quick: Final = FIRST_PASSES.apply(prover.options)
         self._checker: Final = Checker(prover)
+        self.trials: Final = Trials(self._checker, lambda text: self.read(text).snapshot, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
         return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))
@@ -151,16 +154,6 @@ class Workbench:
             self.status(f"checking {result.step}")
             proved[index] = result.proved
         return proved
-
-    def briefly(self, obligations: Sequence[Obligation]) -> list[bool]:
-        """Whether the whole portfolio proves each obligation with a tenth of its budget."""
-        brief = replace(self._full, budget=self._full.budget / 10, refuter="", parts=False)
-        return [result.proved for result in self._checker.check(obligations, brief)]
-
-    def attempts(self, obligations: Sequence[Obligation], effort: float) -> list[Result]:
-        """The results of the first passes with this share of their budget."""
-        self.status("shortening the proof")
-        return self._checker.check(obligations, replace(self._quick, budget=effort * self._quick.budget))
 
     def result(self, obligation: Obligation) -> Result:
         """The obligation's result with the whole portfolio."""

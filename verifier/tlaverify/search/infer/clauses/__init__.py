@@ -1,4 +1,4 @@
-"""Lemmas: universally quantified clauses over atoms, with their TLA+ text, names and English sentences.
+"""Lemmas: universally quantified clauses over atoms, with their TLA+ text and English sentences.
 
 Types: ``Lemma``, ``Literal``.
 

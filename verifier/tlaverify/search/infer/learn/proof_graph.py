@@ -14,11 +14,12 @@ from tlaverify.search.infer.cti.oracle import Consecution, CtiOracle
 from tlaverify.solvers.minimal import minimal
 
 _MAX_MINIMISED: Final = 30
+"""More lemmas are not minimised, because each removal may cost a whole run of Houdini."""
 
 
 @dataclass(frozen=True, slots=True)
-class ProofGraph:
-    """An inductive invariant as a graph of dependencies.
+class Proposal:
+    """Lemmas that make a goal inductive in small instances, with their likely premises.
 
     lemmas  the needed lemmas, in breadth-first order from the goal.
     needs   for each lemma, and for the goal (None), the other lemmas that must hold before a step so that it
@@ -50,7 +51,7 @@ def proof_graph(
     lemmas: Sequence[Lemma],
     proved: Sequence[Lemma] = (),
     types_of: TypesOf = lambda _: (),
-) -> ProofGraph:
+) -> Proposal:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
 
     proved  lemmas that need no support. They are preferred.
@@ -64,10 +65,10 @@ def proof_graph(
         needs[target] = _enough(oracles, [x for x in (*new, *old, *proved) if x != target], target)
         have += [x for x in needs[target] if x not in have]
         todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
-    return ProofGraph(tuple(have), needs)
+    return Proposal(tuple(have), needs)
 
 
-def split_by_action(oracles: Sequence[CtiOracle], graph: ProofGraph) -> ProofGraph:
+def split_by_action(oracles: Sequence[CtiOracle], graph: Proposal) -> Proposal:
     """The graph with the lemmas that each action needs."""
     actions = [a.closed for a in oracles[0].sample.instance.system.actions]
 
@@ -138,14 +139,17 @@ def without_ctis(
 
 
 def smaller_graph(
-    oracles: Sequence[CtiOracle], graph: ProofGraph, proved: Sequence[Lemma], types_of: TypesOf
-) -> ProofGraph:
+    oracles: Sequence[CtiOracle], graph: Proposal, proved: Sequence[Lemma], types_of: TypesOf
+) -> Proposal:
     """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
 
     The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.
     """
     lemmas = own = [x for x in graph.lemmas if x not in proved]
-    for lemma in sorted(own, key=lambda x: x.weight, reverse=True) if len(own) <= _MAX_MINIMISED else ():
+    if len(own) > _MAX_MINIMISED:
+        return graph
+    heaviest_first = sorted(own, key=lambda lemma: lemma.weight, reverse=True)
+    for lemma in heaviest_first:
         rest = [x for x in lemmas if x != lemma]
         if len(rest) < len(lemmas) and not has_cti(oracles, [*proved, *rest], None):
             rest = without_ctis(oracles, rest, proved)

@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Cause, Unknown
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.infer.cti.refusal import NotSearched
-from tlaverify.search.invariance.certify.finite_sets import is_about_sizes
+from tlaverify.search.invariance.certify.choose_facts import is_about_sizes
 from tlaverify.search.invariance.certify.plan import ProofPlan, StepKey
 from tlaverify.search.invariance.certify.proof import build_proof
 from tlaverify.solvers.schedule.options import Options

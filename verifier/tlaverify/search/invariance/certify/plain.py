@@ -11,10 +11,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.search.graph.facts.helpers import Helpers, unexpanded
+from tlaverify.search.graph.facts.library_facts import triggered_facts
 from tlaverify.search.invariance.certify.check import Checked, ProofChecker, is_cut_short
-from tlaverify.search.invariance.certify.finite_sets import with_first_facts
-from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
-from tlaverify.search.invariance.certify.library_facts import triggered_facts
+from tlaverify.search.invariance.certify.choose_facts import with_first_facts
 from tlaverify.search.invariance.certify.plan import Conjunct, ProofPlan, StepKey, StepPlan
 from tlaverify.solvers.schedule.result import Result
 

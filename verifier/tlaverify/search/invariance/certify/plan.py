@@ -9,15 +9,17 @@ from typing import Any, Final, Literal, NamedTuple
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.term import Symbol, Term, free_name
+from tlaverify.search.graph.facts.helpers import Helpers, large_helpers
+from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.clauses.names import name_lemmas
+from tlaverify.search.infer.clauses.simplify import simplified
 from tlaverify.search.infer.clauses.statement import statement
-from tlaverify.search.infer.learn.proof_graph import ProofGraph
+from tlaverify.search.infer.learn.proof_graph import Proposal
 from tlaverify.search.infer.learn.written import definition_of, lemma_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.certify.helpers import Helpers, large_helpers
 
 STEP_KINDS: Final[tuple[Literal["initiation", "consecution"], ...]] = ("initiation", "consecution")
 THEOREMS: Final = ("IndInv", "Initially", "Inductive", "Safe")
@@ -266,10 +268,10 @@ class ProvedConjuncts:
 
 
 def invariant_of(
-    problem: Problem, graph: ProofGraph | None = None, proved: ProvedConjuncts | None = None
+    problem: Problem, graph: Proposal | None = None, proved: ProvedConjuncts | None = None
 ) -> Invariant:
     """The types, the goal and the lemmas of the graph, under names that are free in the module."""
-    graph, goal, proved = graph or ProofGraph((), {}), goal_of(problem), proved or ProvedConjuncts()
+    graph, goal, proved = graph or Proposal((), {}), goal_of(problem), proved or ProvedConjuncts()
     scope = problem.system.module.scope.names
     taken = {*scope, goal.name, *proved.by_name}
     if problem.plain is not None:
@@ -283,7 +285,11 @@ def invariant_of(
     earlier = {x: c for x in graph.lemmas if (c := proved.find(statement(x)))}
     defined = {x: d.name for x in graph.lemmas if (d := definition_of(x)) is not None and d.name in scope}
     new = [x for x in graph.lemmas if x not in defined and x not in earlier]
-    names = name_lemmas(new, (*taken, types.name, goal.name, *THEOREMS)) | defined
+    names, used = dict(defined), {*taken, types.name, goal.name, *THEOREMS}
+    type_formulas = [*reached([types.formula], problem.system.definitions)]
+    for lemma in new:  # the written proof has the simplified form
+        names[lemma] = name_lemma(simplified(statement(lemma), type_formulas), used)
+        used.add(names[lemma])
     names |= {x: c.name for x, c in earlier.items()}
     if problem.plain is None and goal.name in proved.by_name:
         goal = proved.by_name[goal.name]

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property, lru_cache
-from itertools import count, islice
+from itertools import count
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, replaced
@@ -32,17 +32,19 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.cells import AND, Cell, distinct, join_steps
+from tlaverify.search.graph.facts.finite_sets import corollaries
+from tlaverify.search.graph.facts.helpers import Helpers, defining_equation, unexpanded
+from tlaverify.search.graph.facts.selections import SELECT_SEQ, selection_units
+from tlaverify.search.graph.facts.sums import SUMS, sum_theorems
+from tlaverify.search.graph.outline import SystemText
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.assumption_units import (
     added_assumption,
     assumption_name,
     unnamed_assumption,
 )
-from tlaverify.search.invariance.certify.finite_sets import corollaries
-from tlaverify.search.invariance.certify.helpers import Helpers, defining_equation, unexpanded
 from tlaverify.search.invariance.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
-from tlaverify.search.invariance.certify.selections import SELECT_SEQ, selection_units
-from tlaverify.search.invariance.certify.sums import SUMS, sum_theorems
 
 _AT_MOST_ONE: Final = "AtMostOneElement"
 _AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)
@@ -73,6 +75,7 @@ class ProofBuilder:
         self._numbers = {c.name: number for number, c in plan.invariant.numbered.items()}
         self._restated = [plan.restated] if plan.restated else []
         self._steps = {c.name: c for c in plan.step_goals}
+        self._numbers.update(zip(self._steps, count(max(self._numbers.values()) + 1)))
         self.goal = (plan.restated or plan.invariant.goal).name
         self.taken = taken = {
             *self._steps,
@@ -188,84 +191,121 @@ class ProofBuilder:
             "THEOREM", name, statement, replaced(proof, self.plan.searched, f"{self._name}!{name}")
         )
 
+    @cached_property
+    def system_text(self) -> SystemText:
+        system = self._system
+        subscript = self._line(system.subscript)
+        if not is_builtin(system.subscript, "<<>>") and any(children(system.subscript)):
+            subscript = self.operand(system.subscript)
+        return SystemText(
+            init=self.operand(system.init),
+            step=f"[{self._line(system.next)}]_{subscript}",
+            unchanged=f"UNCHANGED {subscript}",
+            actions=tuple(self.operand(action.closed) for action in system.actions),
+        )
+
+    def export_cells(self, conjunct: Conjunct) -> tuple[Cell | None, Cell]:
+        """The initiation and the consecution for a proof graph.  They cite other cells by name."""
+        labels = {f"<1>{number}": f"<1>{name}" for name, number in self._numbers.items()}
+
+        def export(cell: Cell, theorem: str) -> Cell:
+            step = f"{self._name}!{theorem}!<1>{self._numbers[conjunct.name]}"
+            return cell.replace_proofs(self.plan.searched, step).rename(labels)
+
+        consecution = export(self._build_consecution(conjunct), self.consecution)
+        if conjunct.name in self._steps:
+            return None, consecution.assume_cited(consecution.cited_conjuncts)
+        return export(self._build_initiation(conjunct), self.initiation), consecution
+
     def _initiation_theorem(self) -> ModuleUnit:
-        init, steps = self.operand(self._system.init), []
-        for i, conjunct in self.plan.invariant.numbered.items():
-            key = self.keys[f"{self._name}!{self.initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
+        steps = []
+        for number, conjunct in self.plan.invariant.numbered.items():
+            self.keys[f"{self._name}!{self.initiation}!<1>{number}"] = StepKey("initiation", conjunct.name)
+            steps.append(self._build_initiation(conjunct).as_step(str(number)))
+        statement = f"{self.system_text.init} => {self.whole}"
+        return self._theorem(self.initiation, statement, join_steps(steps, [self.whole]))
+
+    def _build_initiation(self, conjunct: Conjunct) -> Cell:
+        if conjunct.corollary:
+            types = self._types(conjunct)
+            facts, names = [f"<1>{self._numbers[types.name]}"], self.unfolded([types, conjunct])
+        else:
             names = [*self.definitions([self._system.init]), *self.unfolded([conjunct])]
             facts, names = self._about_quorums([conjunct.formula], names)
-            if conjunct.corollary:
-                types = self._types(conjunct)
-                facts, names = [f"<1>{self._numbers[types.name]}"], self.unfolded([types, conjunct])
-            steps.append((f"{init} => {conjunct.name}", self._by(facts, names, key)))
-        proof = join_cases(1, steps, [self.whole], self._numbers.values())
-        return self._theorem(self.initiation, f"{init} => {self.whole}", proof)
+        proof = self._by(facts, names, StepKey("initiation", conjunct.name))
+        return Cell(conjunct.name, action=self.system_text.init, proof=proof, in_next_state=False)
 
     def _consecution_theorem(self) -> ModuleUnit:
-        whole, subscript = self.whole, self._line(self._system.subscript)
-        if not is_builtin(self._system.subscript, "<<>>") and any(children(self._system.subscript)):
-            subscript = self.operand(self._system.subscript)
-        keys = [StepKey("consecution", name) for name in (*self._conjuncts, *self._steps, "")]
-        every = {**self._conjuncts, **self._steps}
-        steps = [self._consecution_step(every[key.conjunct], key) for key in keys[:-1]]
-        after = " /\\ ".join([f"{whole}'", *self._steps])
-        names = [whole, *self.definitions([self._system.subscript]), *self.unfolded(every.values())]
-        stuttering = ByProof(self._pragmas, tuple(dict.fromkeys(names)))
+        steps = {
+            name: self._build_consecution(conjunct).as_step(str(self._numbers[name]))
+            for name, conjunct in (self._conjuncts | self._steps).items()
+        }
+        conclusion = AND.join([f"{self.whole}'", *self._steps])
+        claim = Cell(conclusion, (self.whole,), self.system_text.step, in_next_state=False)
+        stuttering = replace(claim, action=self.system_text.unchanged, proof=self.prove_stuttering())
+        steps[""] = stuttering.as_step(str(max(self._numbers.values()) + 1))
+        for name, step in steps.items():
+            at = f"{self._name}!{self.consecution}!<1>{step.label}"
+            self.keys[at] = StepKey("consecution", name)
+            if isinstance(step.proof, StepsProof):
+                for case in step.proof.steps:
+                    self.keys[f"{at}!<2>{case.label or 'QED'}"] = StepKey(
+                        "consecution", name, int(case.label or 0)
+                    )
+        return self._theorem(self.consecution, claim.statement, join_steps(steps.values(), [self.whole]))
+
+    def prove_stuttering(self, with_step_goals: bool = True) -> ByProof:
+        conjuncts = self._conjuncts | self._steps if with_step_goals else self._conjuncts
+        names = distinct(
+            [self.whole, *self.definitions([self._system.subscript]), *self.unfolded(conjuncts.values())]
+        )
         if self._sums:
-            stuttering = self._with_sums(replace(stuttering, facts=(*self.assumed, *self._pragmas)), True)
-        steps.append((f"{whole} /\\ UNCHANGED {subscript} => {after}", stuttering))
-        numbers = [*self._numbers.values()]
-        numbers += islice(count(max(numbers) + 1), len(self._steps) + 1)
-        for i, key, (_, proof) in zip(numbers, keys, steps, strict=True):
-            self.keys[at := f"{self._name}!{self.consecution}!<1>{i}"] = key
-            for case in proof.steps if isinstance(proof, StepsProof) else ():
-                self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
-        statement = f"{whole} /\\ [{self._line(self._system.next)}]_{subscript} => {after}"
-        return self._theorem(self.consecution, statement, join_cases(1, steps, [whole], numbers))
+            return self._with_sums(ByProof((*self.assumed, *self._pragmas), names), True)
+        return ByProof(self._pragmas, names)
 
-    def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
-        plan, types = self.plan, self._types(conjunct)
+    def _build_consecution(self, conjunct: Conjunct) -> Cell:
+        plan, types, key = self.plan, self._types(conjunct), StepKey("consecution", conjunct.name)
         if conjunct.corollary:
-            return f"{types.name}' => {conjunct.name}'", self._by([], self.unfolded([types, conjunct]), key)
+            proof = self._by([], self.unfolded([types, conjunct]), key)
+            return Cell(conjunct.name, primed=(types.name,), proof=proof)
         if plan.implied and conjunct is plan.invariant.goal:
-            others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
-            return f"{others} => {conjunct.name}'", self._by([], self.unfolded(self._conjuncts.values()), key)
-        premises, next_ = self._premises(conjunct, conjunct.needs), self.operand(self._system.next)
+            others = tuple(name for name in self._conjuncts if name != conjunct.name)
+            proof = self._by([], self.unfolded(self._conjuncts.values()), key)
+            return Cell(conjunct.name, primed=others, proof=proof)
+        premises = self._premises(conjunct, conjunct.needs)
+        cell = self._state_cell(premises, self.operand(self._system.next), conjunct)
         typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
-        proof: Draft
-        if conjunct.name in self._steps and not plan.step(key).split:
-            relation = () if is_about_one_action(conjunct.formula, self._system) else self._next
-            proof = self._by(typed, [*relation, *self.unfolded(premises)], key)
-        elif conjunct.name in self._steps:
-            proof = join_cases(
-                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
-            )
-        elif plan.states and typed:
-            proof = ByProof(tuple(typed), tuple(dict.fromkeys(self.unfolded([types, conjunct]))))
-        elif plan.states:
-            cases = (f"({self._line(s)}) /\\ {next_} => ({self._line(t)})'" for s, t in plan.states.items())
-            proof = join_cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
-        elif conjunct.by_action or plan.step(key).split:
-            proof = join_cases(
-                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
-            )
-        else:
-            proof = self._by(typed, [*self._next, *self.unfolded(premises)], key)
-        return self._triple(premises, next_, conjunct), proof
+        is_step_goal = conjunct.name in self._steps
+        if plan.states and not is_step_goal:
+            if typed:
+                return replace(cell, proof=ByProof(tuple(typed), distinct(self.unfolded([types, conjunct]))))
+            return replace(cell, proof=self._prove_each_state(types))
+        if conjunct.by_action or plan.step(key).split:
+            return cell.split(self._build_cases(conjunct, key, typed), self.called(self._above_actions()))
+        relation = () if is_step_goal and is_about_one_action(conjunct.formula, self._system) else self._next
+        return replace(cell, proof=self._by(typed, [*relation, *self.unfolded(premises)], key))
 
-    def _by_action(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[tuple[str, Draft]]:
-        for i, action in enumerate((a.closed for a in self._system.actions), 1):
-            premises = self._premises(
-                conjunct, conjunct.by_action[i - 1] if conjunct.by_action else conjunct.needs
-            )
-            names = [*self.definitions([action]), *self.unfolded(premises)]
-            facts, names = self._about_quorums([action, *(p.formula for p in premises)], names)
-            if (only := self.plan.step(key._replace(case=i)).quorum_fact) is not None:
+    def _prove_each_state(self, states: Conjunct) -> StepsProof:
+        next_, proof, steps = self.operand(self._system.next), self._by([], self._next), []
+        for number, (state, successors) in enumerate(self.plan.states.items(), 1):
+            case = Cell(f"({self._line(successors)})", (f"({self._line(state)})",), next_, proof=proof)
+            steps.append(case.as_step(str(number)))
+        return join_steps(steps, [states.name], level=2)
+
+    def _build_cases(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[Cell]:
+        for index, action in enumerate(self._system.actions):
+            case = key._replace(case=index + 1)
+            needs = conjunct.by_action[index] if conjunct.by_action else conjunct.needs
+            premises = self._premises(conjunct, needs)
+            names = [*self.definitions([action.closed]), *self.unfolded(premises)]
+            facts, names = self._about_quorums([action.closed, *(p.formula for p in premises)], names)
+            if (only := self.plan.step(case).quorum_fact) is not None:
                 facts = facts[only : only + 1]
-            case = key._replace(case=i)
-            own = key if self.plan.step(case).helpers is None else case
-            proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, own)
-            yield self._triple(premises, self.operand(action), conjunct), proof
+            if not conjunct.by_action:
+                facts = [*typed, *facts]
+            has_own_plan = self.plan.step(case).helpers is not None
+            proof = self._by(facts, names, case if has_own_plan else key)
+            yield replace(self._state_cell(premises, self.system_text.actions[index], conjunct), proof=proof)
 
     def _safety_theorem(self) -> ModuleUnit:
         """``Spec => []P`` by name, so that the theorem follows later changes of Spec."""
@@ -300,15 +340,16 @@ class ProofBuilder:
         """The type invariant that the conjunct's steps assume."""
         return self._conjuncts[conjunct.earlier.types] if conjunct.earlier else self.plan.invariant.types
 
-    def _triple(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> str:
-        """A step assumes the types in the next state if it cannot cite their step, which needs lemmas."""
+    def _state_cell(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> Cell:
+        """A cell assumes the types in the next state if it cannot cite their step, which needs lemmas."""
         types = self._types(conjunct)
-        after = [f"{types.name}'"] if _has_premises(types) and conjunct is not types else []
-        before = [p.name for p in premises if p.name not in self._steps]
+        before = tuple(premise.name for premise in premises if premise.name not in self._steps)
+        cell = Cell(conjunct.name, before, action, in_next_state=conjunct.name not in self._steps)
         if self.plan.step(StepKey("consecution", conjunct.name)).primed:
-            after = [f"{name}'" for name in before]
-        prime = "" if conjunct.name in self._steps else "'"
-        return " /\\ ".join([*before, action, *after]) + f" => {conjunct.name}{prime}"
+            return replace(cell, primed=before)
+        if _has_premises(types) and conjunct is not types:
+            return replace(cell, primed=(types.name,))
+        return cell
 
     def _premises(self, conjunct: Conjunct, names: Iterable[str]) -> list[Conjunct]:
         """The types, the named conjuncts and the conjunct itself, without repetitions."""
@@ -439,12 +480,3 @@ def _named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iter
 def _has_premises(types: Conjunct) -> bool:
     """Whether the consecution step of a type invariant assumes other conjuncts."""
     return bool(types.needs) or (types.earlier is not None and types.earlier.types != types.name)
-
-
-def join_cases(
-    level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str], numbers: Iterable[int] = ()
-) -> StepsProof:
-    """Number the steps, by default from 1, and add a QED that cites all of them."""
-    numbered = [DraftStep(str(i), *step) for i, step in zip(numbers or count(1), steps, strict=False)]
-    qed = ByProof(tuple(f"<{level}>{step.label}" for step in numbered), tuple(definitions))
-    return StepsProof((*numbered, DraftStep("", "QED", qed)))

@@ -11,16 +11,16 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.systems.actions import is_about_one_action
+from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.infer.premises.kept_types import kept_types
 from tlaverify.search.infer.problem.types import Typing, typing_of
 from tlaverify.search.invariance.certify.check import QUICK, Checked, ProofChecker, in_batches, is_cut_short
-from tlaverify.search.invariance.certify.finite_sets import (
+from tlaverify.search.invariance.certify.choose_facts import (
     is_about_sizes,
     mentions_sizes,
     other_facts,
     with_first_facts,
 )
-from tlaverify.search.invariance.certify.helpers import Helpers
 from tlaverify.search.invariance.certify.of_elements import of_elements
 from tlaverify.search.invariance.certify.plan import Invariant, ProofPlan, StepKey
 from tlaverify.solvers.schedule.result import HORIZONS

@@ -13,7 +13,8 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.infer.learn.proof_graph import ProofGraph
+from tlaverify.search.graph.facts.helpers import is_large
+from tlaverify.search.infer.learn.proof_graph import Proposal
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
@@ -23,7 +24,6 @@ from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.certify.check import ProofChecker
-from tlaverify.search.invariance.certify.helpers import is_large
 from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
 from tlaverify.search.invariance.certify.shapes import Shapes
@@ -163,7 +163,7 @@ class InferenceRun:
         """Instances of the current problem with a few states each."""
         return self.shared.space(self.problem, STRATEGIES["own-predicates"])
 
-    def plan(self, problem: Problem | None = None, graph: ProofGraph | None = None) -> ProofPlan:
+    def plan(self, problem: Problem | None = None, graph: Proposal | None = None) -> ProofPlan:
         """Plan a proof with the graph's lemmas; by default, for the current problem without lemmas."""
         problem = problem or self.problem
         return ProofPlan(problem, invariant_of(problem, graph, self.shared.proved))

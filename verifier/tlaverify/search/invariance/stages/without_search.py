@@ -16,7 +16,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.learn.proof_graph import ProofGraph, has_cti
+from tlaverify.search.infer.learn.proof_graph import Proposal, has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import lemma_of, true_definitions
@@ -34,8 +34,8 @@ from tlaverify.search.invariance.certify.check import (
     ProofChecker,
     is_cut_short,
 )
+from tlaverify.search.invariance.certify.choose_facts import with_first_facts
 from tlaverify.search.invariance.certify.few_states import few_states
-from tlaverify.search.invariance.certify.finite_sets import with_first_facts
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, goal_of
 from tlaverify.search.invariance.certify.repairs import (
     FailedProof,
@@ -319,7 +319,7 @@ def _houdini_by_prover(
     checker = run.checker
 
     def failing(lemmas: list[Lemma]) -> list[Lemma]:
-        invariant = run.plan(problem, ProofGraph(tuple(lemmas), {})).invariant
+        invariant = run.plan(problem, Proposal(tuple(lemmas), {})).invariant
         invariant = invariant.with_all_premises(c.name for c in invariant.conjuncts)
         plan = ProofPlan(problem, invariant, implied=not attempts or attempts[-1][1].plan.implied)
         if plan.implied:

@@ -94,7 +94,10 @@ class _Builder:
         if finite:
             rules.append("FiniteSetTheorems")
             extends["FiniteSets"] = None
-        instance = [ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}") for name in rules]
+        instance = [
+            ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}", instance_of=name)
+            for name in rules
+        ]
         units = (
             replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
             for u in self._units()

@@ -67,7 +67,10 @@ def selection_units(
     rules = unused_name("InductionRules", taken)  # EXTENDS could clash with the user's names
     template = (files(__package__) / "selection_proof.txt").read_text(encoding="utf-8")
     general = template_units(template, names | {"NatInduction": f"{rules}!NatInduction"})
-    return [ModuleUnit("", rules, "INSTANCE NaturalsInduction"), *general], own
+    return [
+        ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction"),
+        *general,
+    ], own
 
 
 def _statements(

@@ -19,39 +19,51 @@ from tlaverify.check.proofs.template import template_units
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term, conjunction
+from tlaverify.search.engine.effort import ALL_PASSES, FIRST_PASSES
+from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
+from tlaverify.search.graph.graph import ProofGraph
+from tlaverify.search.graph.outline import Outline
+from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.writer import replace_leaves
 from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.invariance.certify.finite_sets import COUNTING_FACTS
-from tlaverify.search.repair.polish.join import JoinedProofs
-from tlaverify.search.repair.polish.trim import leaf_obligations
-from tlaverify.search.repair.workbench import Workbench
+from tlaverify.search.infer.problem.fresh_names import unused_name
 
 _MAX_FAILURES: Final = 2
 """After this many steps have failed with the whole portfolio, the others get only its first passes."""
 
 
-def cite_counting_lemmas(bench: Workbench, joined: JoinedProofs) -> None:
+def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
     """Change the steps of the inductions that count a set in the state, if they stay proved."""
-    if "FiniteSetTheorems" not in joined.context().extends:
+    if "FiniteSetTheorems" not in outline.extends:
         return
-    names = {name: joined.new_name(name) for name in ("EqualSizes", "SubsetSizes")}
-    variables = {name: joined.bound_name(name) for name in "STUxy"}
-    template = (files(__package__) / "counting_proof.txt").read_text(encoding="utf-8")
-    for unit in template_units(template, names | variables):
-        joined.above[unit.name] = replace(unit, comment=Comment.COUNTING)
+    equal, subsets = _add_lemmas(graph, outline)
     old, new = {}, {}
-    for obligation, leaf in leaf_obligations(bench, joined):
-        if obligation.step.split("!")[1] not in joined.below and (
-            proof := _with_lemmas(obligation, leaf, *names.values())
-        ):
+    for obligation, leaf in trials.list_leaves(graph, outline):
+        theorem = obligation.step.split("!")[1]
+        if theorem not in outline.below and (proof := _with_lemmas(obligation, leaf, equal, subsets)):
             old[obligation.step], new[obligation.step] = leaf, proof
-    joined.shorten(new, {})
-    changed, failures = [o for o, _ in leaf_obligations(bench, joined) if o.step in new], 0
-    for obligation, is_easy in zip(changed, bench.quickly(changed), strict=True):
-        if is_easy or (failures < _MAX_FAILURES and bench.result(obligation).proved):
+    if not new:
+        return
+    replace_leaves(graph, outline, new, {})
+    changed = [obligation for obligation, _ in trials.list_leaves(graph, outline) if obligation.step in new]
+    failures = 0
+    for obligation, first in zip(changed, trials.run(changed, FIRST_PASSES), strict=True):
+        if first.proved or (failures < _MAX_FAILURES and trials.prove_all([obligation], ALL_PASSES)):
             del old[obligation.step]
         else:
             failures += 1
-    joined.shorten(old, {})
+    replace_leaves(graph, outline, old, {})
+
+
+def _add_lemmas(graph: ProofGraph, outline: Outline) -> list[str]:
+    """Add the two lemmas, and return their names."""
+    names = {name: outline.take_name(name) for name in ("EqualSizes", "SubsetSizes")}
+    declared = {*outline.declared, *graph.rows, *outline.above, *outline.below}
+    variables = {name: unused_name(name, declared) for name in "STUxy"}
+    template = (files(__package__) / "counting_proof.txt").read_text(encoding="utf-8")
+    for unit in template_units(template, names | variables):
+        outline.above[unit.name] = replace(unit, comment=Comment.COUNTING)
+    return list(names.values())
 
 
 def _with_lemmas(obligation: Obligation, leaf: ByProof, equal: str, subsets: str) -> ByProof | None:

@@ -1,12 +1,9 @@
-"""Name a simplified lemma by reading it aloud: ``DoneImpliesNoOwner``, ``LogTokenAtMostHighest``.
-
-The name from the search describes the clause before it was simplified, and need only be stable.
-"""
+"""Name a simplified lemma by reading it aloud: ``DoneImpliesNoOwner``, ``LogTokenAtMostHighest``."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from itertools import combinations
 from typing import Final
 
@@ -27,11 +24,20 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.search.infer.clauses.nouns import camel, first_words
 from tlaverify.search.infer.clauses.simplify import ORDERS, clause_of
+from tlaverify.search.infer.problem.fresh_names import unused_name
 
 _MAX_LENGTH: Final = 32
+"""Three such names fit into one line of a step."""
 _RELATION: Final = re.compile("(Is|In|AtMost|Below|Within)[A-Z]")
 """A name with two relations is hard to parse."""
 _NUMERALS: Final = {0: "Zero", 1: "One", 2: "Two"}
+
+
+def name_lemma(lemma: Term, taken: Container[str]) -> str:
+    """The most telling name for the lemma that is not taken; if all are, the first one with a number."""
+    titles = lemma_titles(lemma) or ["Lemma"]
+    free = (title for title in titles if title not in taken)
+    return next(free, "") or unused_name(titles[0], taken)
 
 
 def lemma_titles(lemma: Term) -> list[str]:

@@ -19,27 +19,27 @@ from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
+from tlaverify.search.graph.consequences import can_change_premise, has_overlapping_lemmas
+from tlaverify.search.graph.graph import ProofGraph, print_formula
+from tlaverify.search.graph.names import lemma_titles, name_lemma
+from tlaverify.search.graph.outline import Outline
+from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.writer import write_context
 from tlaverify.search.infer.clauses.simplify import clause_of
-from tlaverify.search.repair.polish.consequences import can_change_premise, overlapping_invariants
-from tlaverify.search.repair.polish.found import provable
-from tlaverify.search.repair.polish.invariant import SharedInvariant, claim_of
-from tlaverify.search.repair.polish.join import JoinedProofs
-from tlaverify.search.repair.workbench import Workbench
 
 _ELEMENT: Final = placeholder("element")
 
 
-def use_common_guard(bench: Workbench, joined: JoinedProofs) -> None:
-    """Restate each lemma that lacks the guard, if all steps can be proved with its new form."""
-    if len(joined.invariants) > 1:  # they may share a lemma
+def use_common_guard(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+    """Restate each lemma that lacks the guard, if all cells can be proved with its new form."""
+    if not has_overlapping_lemmas(graph, outline):
         return
-    for invariant in overlapping_invariants(joined):
-        lemmas = [name for name in invariant.preserved if name in joined.formulas.keys() - joined.required]
-        if (common := common_guard(joined.formulas[name] for name in lemmas)) is None:
-            continue
-        for name in lemmas:
-            if (formula := with_guard(joined.formulas[name], *common)) is not None:
-                _try_restating(bench, joined, invariant, name, formula)
+    common = common_guard(graph.rows[name].formula for name in graph.own_lemmas)
+    if common is None:
+        return
+    for name in graph.own_lemmas:
+        if (formula := with_guard(graph.rows[name].formula, *common)) is not None:
+            _try_restating(graph, outline, trials, name, formula)
 
 
 def common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
@@ -78,25 +78,25 @@ def with_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
     return forall(bounds, builtin("=>", conjunction(given), result)) if guards else None
 
 
-def _try_restating(
-    bench: Workbench, joined: JoinedProofs, invariant: SharedInvariant, lemma: str, formula: Term
-) -> None:
-    steps, every = [invariant.preserved[lemma], *invariant.users_of(lemma)], [*invariant.preserved]
-    if not can_change_premise(steps, lemma):
+def _try_restating(graph: ProofGraph, outline: Outline, trials: Trials, lemma: str, formula: Term) -> None:
+    row = graph.rows[lemma]
+    cells = [row.consecution, *graph.find_users(lemma)]
+    if row.initiation is None or not can_change_premise(cells, lemma):
         return
-    context, unit = joined.context(), replace(joined.above[lemma], statement=joined.text(formula))
-    context = replace(context, units=tuple(unit if u.name == lemma else u for u in context.units))
-    if not all(provable(bench, context, [claim_of(invariant.initially[lemma])])):
+    context, text = write_context(graph, outline), print_formula(formula, graph.system)
+    units = (replace(unit, statement=text) if unit.name == lemma else unit for unit in context.units)
+    context = replace(context, units=tuple(units))
+    if not all(trials.try_cells(context, [row.initiation])):
         return
     changed = []
-    for step in steps:
-        forms = step, invariant.with_conjuncts(step, lemma, every)  # needless premises go later
-        proved = next(
-            compress(forms, provable(bench, context, [*map(claim_of, forms)], joined.over_numbers)), None
-        )
+    for cell in cells:
+        forms = cell, graph.exchange_premise(cell, lemma, graph.conjuncts)  # needless premises go later
+        proved = next(compress(forms, trials.try_cells(context, forms, graph.over_numbers)), None)
         if proved is None:
             return
         changed.append(proved)
-    for step in changed:
-        invariant.steps_with(step.label)[step.label] = step
-    joined.restate(invariant, lemma, formula)
+    graph.update(changed)
+    row.formula, row.definition = formula, text
+    graph.reasons.clear()  # they were found for the old lemmas
+    if lemma not in lemma_titles(formula)[:1]:
+        graph.rename(lemma, outline.take_name(name_lemma(formula, outline.taken)))

@@ -9,8 +9,8 @@ from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Term, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS
 from tlaverify.search.infer.problem.counting import counted_sets, counts_state
-from tlaverify.search.invariance.certify.finite_sets import FIRST_FACTS
 
 
 def _compares_sizes(term: Term, system: TransitionSystem) -> bool:

@@ -1,0 +1,289 @@
+"""Enter the proofs of a model's checks into one proof graph.
+
+Equal conjuncts share a row, and equal assumptions and lemmas are kept once.  A conjunct that is TRUE, or just
+another name for a definition of the user's, disappears.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from itertools import takewhile
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.rename import renamed_text, renamed_unit
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import canonical, subterms
+from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.language.semantics.printing import ONE_LINE
+from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.graph.cells import Cell, distinct
+from tlaverify.search.graph.graph import ProofGraph, Role, Row, print_formula
+from tlaverify.search.graph.names import name_lemma
+from tlaverify.search.graph.nesting import nested
+from tlaverify.search.graph.outline import Induction, Outline, StepLemma
+from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.writer import list_words
+from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
+from tlaverify.search.invariance.certify.plan import THEOREMS, Conjunct
+from tlaverify.search.invariance.certify.proof import ProofBuilder
+from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.properties.proof.module import build_abbreviated_proof
+
+
+def collect_proofs(
+    proofs: Iterable[tuple[str, ProofAttempt]], simpler: Mapping[Term, Term], abbreviate: bool
+) -> tuple[ProofGraph, Outline]:
+    """Build the graph and the outline.  ``outline.theorems`` has the order of the proofs.
+
+    proofs      at least one proved attempt, each with the preferred name of its theorem.
+    simpler     the formula to use in place of a lemma.
+    abbreviate  whether temporal proofs get names for repeated formulas.
+    """
+    found = [(theorem, attempt, _choose_source(attempt, abbreviate)) for theorem, attempt in proofs]
+    first = found[0][1].checked
+    graph = ProofGraph(first.plan.problem.system)
+    extends = distinct(name for _, _, source in found for name in source.extends)
+    outline = Outline(first.name, extends, ProofBuilder(first.plan, first.name).system_text)
+    for _, attempt, source in found:
+        program = attempt.checked.module.program
+        assert program is not None
+        words = {word for unit in source.units for word in list_words(unit)}
+        outline.declared.update(program.main.scope.names)
+        outline.taken.update(words.union(program.main.scope.names) - {u.identifier for u in source.units})
+    by_content: dict[Hashable, str] = {}
+    for theorem, attempt, source in found:
+        _Entry(graph, outline, attempt, simpler, by_content).add(theorem, source)
+    _share_stuttering_definitions(outline)
+    return graph, outline
+
+
+def _choose_source(attempt: ProofAttempt, abbreviate: bool) -> ProofModule:
+    source, plan = attempt.checked.source, attempt.temporal and attempt.temporal.plan
+    if abbreviate and plan and not plan.searched:
+        return build_abbreviated_proof(plan, source.name)
+    return source
+
+
+def _share_stuttering_definitions(outline: Outline) -> None:
+    """A shared row may bring the conjuncts of one induction into another."""
+    inductions = outline.inductions.values()
+    invariants = {induction.name for induction in inductions}
+    shared = [name for i in inductions for name in i.stuttering.definitions if name not in invariants]
+    for induction in inductions:
+        induction.stuttering = replace(induction.stuttering, definitions=distinct([induction.name, *shared]))
+
+
+class _Entry:
+    """Enters one proof.  ``by_content`` has the names of all units and conjuncts so far."""
+
+    def __init__(
+        self,
+        graph: ProofGraph,
+        outline: Outline,
+        attempt: ProofAttempt,
+        simpler: Mapping[Term, Term],
+        by_content: dict[Hashable, str],
+    ) -> None:
+        self._graph, self._outline, self._attempt = graph, outline, attempt
+        self._simpler, self._by_content = simpler, by_content
+        self._plan: Final = attempt.checked.plan
+        self._builder: Final = ProofBuilder(self._plan, attempt.checked.name)
+        self._names: Final[dict[str, str]] = {}
+        """The name in the graph for each name in the proof; empty for a conjunct that says nothing."""
+        self._abbreviations: list[str] = []
+        """The definitions that the step goals use in the written proof, but not in the found one."""
+        self._definitions: Final[dict[str, ModuleUnit]] = {}
+
+    def add(self, theorem: str, source: ProofModule) -> None:
+        builder, outline, title = self._builder, self._outline, theorem.removesuffix("Holds")
+        conjuncts = {conjunct.name: conjunct for conjunct in self._plan.invariant.conjuncts}
+        assumptions = {unit.name for unit in builder.assumptions()}
+        *units, last = source.units
+        found = {unit.name for unit in self._attempt.checked.source.units}
+        leading = takewhile(lambda unit: unit.name not in found, units)
+        self._abbreviations = [unit.identifier for unit in leading][::-1]
+        place, roots, for_steps = outline.above, tuple[str, ...](), {}
+        for unit in units:
+            if unit.name in conjuncts:
+                self._names[unit.name] = self._name_conjunct(conjuncts[unit.name], unit, title)
+            elif unit.name == builder.consecution:
+                induction, roots = self._add_rows()
+                if self._plan.step_goals:
+                    for_steps = {builder.consecution: self._add_step_lemma(induction, title)}
+                place = outline.below
+            elif unit.name in assumptions or unit.keyword == "ASSUME":
+                self._add_unit(unit, self._names, outline.assumptions)
+            elif unit.name not in (builder.whole, builder.initiation):
+                # A lemma that cites the consecution without the initiation wants its step goals.
+                is_invariance = builder.initiation in list_words(unit)
+                names = self._names if is_invariance else self._names | for_steps
+                self._add_unit(unit, names, outline.below if unit.title else place)
+        outline.facts.update({self._rename(name): formula for name, formula in self._list_facts()})
+        name = outline.take_name(theorem)
+        outline.theorems[name] = roots
+        outline.below[name] = replace(renamed_unit(last, self._names | for_steps), name=name)
+
+    def _rename(self, name: str) -> str:
+        return self._names.get(name, name)
+
+    def _rename_citations(self, proof: ByProof) -> ByProof:
+        return ByProof(
+            distinct(map(self._rename, proof.facts)), distinct(map(self._rename, proof.definitions))
+        )
+
+    def _add_unit(self, unit: ModuleUnit, names: Mapping[str, str], place: dict[str, ModuleUnit]) -> None:
+        """Add the unit unless there is an equal one."""
+        parameters = unit.name.removeprefix(unit.identifier)
+        keyword = unit.keyword.replace("THEOREM", "LEMMA")
+        content = keyword, parameters, renamed_text(unit.statement, names)
+        if content not in self._by_content:
+            name = self._by_content[content] = self._outline.take_name(unit.title or unit.identifier)
+            place[name] = replace(renamed_unit(unit, names), keyword=keyword, name=name + parameters)
+        self._names[unit.identifier] = self._by_content[content]
+
+    def _find_role(self, conjunct: Conjunct) -> Role:
+        if conjunct.name == self._plan.invariant.types.name:
+            return Role.TYPES
+        return Role.GOAL if conjunct.name == self._plan.invariant.goal.name else Role.LEMMA
+
+    def _name_conjunct(self, conjunct: Conjunct, unit: ModuleUnit, title: str) -> str:
+        formula, role = self._simpler.get(conjunct.formula, conjunct.formula), self._find_role(conjunct)
+        is_required = role is Role.TYPES or (role is Role.GOAL and self._attempt.temporal is None)
+        if is_builtin(formula, "TRUE") and not is_required:
+            return ""
+        text = print_formula(formula, self._plan.problem.system)
+        if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
+            return text
+        if known := self._by_content.get(canonical(formula)):
+            return known
+        preferred, comment = conjunct.name, unit.comment
+        if role is Role.GOAL:
+            preferred, comment = f"{title}Inv", comment or Comment.RESTATED
+        elif role is Role.LEMMA and not conjunct.corollary:
+            preferred = name_lemma(formula, self._outline.taken)
+        name = self._by_content[canonical(formula)] = self._outline.take_name(preferred)
+        self._definitions[name] = ModuleUnit("", name, text, comment=comment)
+        return name
+
+    def _add_rows(self) -> tuple[Induction, tuple[str, ...]]:
+        """Add the conjuncts and the step goals.  Returns their induction, and the rows of the goals."""
+        builder, invariant, outline = self._builder, self._plan.invariant, self._outline
+        own = {fact.statement for fact in self._plan.problem.system.module.assumes}
+        restrictions = frozenset(
+            f for _, f in self._attempt.assumptions if is_builtin(f, "=") and f not in own
+        )
+        if restrictions not in outline.inductions:
+            whole, initiation, consecution = map(outline.take_name, THEOREMS[:3])
+            outline.inductions[restrictions] = Induction(whole, initiation, consecution)
+        induction = outline.inductions[restrictions]
+        self._names[builder.whole] = induction.name
+        self._names[builder.initiation] = induction.initiation
+        self._names[builder.consecution] = induction.consecution
+
+        for conjunct in (*invariant.conjuncts, *self._plan.step_goals):
+            if self._rename(conjunct.name):
+                self._graph.add(self._build_row(conjunct, restrictions))
+        for lemma, target, action in self._list_reasons():
+            self._graph.reasons.setdefault((self._rename(lemma), self._rename(target)), action)
+
+        roots = distinct(
+            self._rename(c.name) for c in (invariant.goal, invariant.types, *self._plan.step_goals)
+        )
+        induction.roots += roots
+        old, new = (
+            induction.stuttering,
+            self._rename_citations(builder.prove_stuttering(with_step_goals=False)),
+        )
+        induction.stuttering = ByProof((*old.facts, *new.facts), (*old.definitions, *new.definitions))
+        return induction, roots
+
+    def _build_row(self, conjunct: Conjunct, restrictions: frozenset[Term]) -> Row:
+        initiation, consecution = self._builder.export_cells(conjunct)
+        if initiation is None:
+            consecution = consecution.expand(self._abbreviations)
+        unit = self._definitions.get(self._rename(conjunct.name), ModuleUnit("", "", ""))
+        return Row(
+            formula=self._simpler.get(conjunct.formula, conjunct.formula),
+            role=self._find_role(conjunct) if initiation else Role.STEP_GOAL,
+            definition=unit.statement,
+            initiation=initiation and initiation.rename(self._names),
+            consecution=consecution.rename(self._names),
+            restrictions=restrictions,
+            comment=unit.comment,
+        )
+
+    def _add_step_lemma(self, induction: Induction, title: str) -> str:
+        name = self._outline.take_name(f"{title}Steps")
+        goals = distinct(self._rename(goal.name) for goal in self._plan.step_goals)
+        proof = self._builder.prove_stuttering()
+        stuttering = self._rename_citations(ByProof(proof.facts, (*proof.definitions, *self._abbreviations)))
+        self._outline.step_lemmas[name] = StepLemma(induction, goals, stuttering)
+        self._outline.below[name] = ModuleUnit("LEMMA", name, "")  # the writer fills this place
+        return name
+
+    def _list_facts(self) -> Iterator[tuple[str, Term]]:
+        """The named assumptions, and the proof's theorems about families of sets such as quorums."""
+        program = self._attempt.checked.module.program
+        assert program is not None
+        stated = [(fact.name, fact.statement) for fact in program.main.assumes]
+        stated += ((theorem.id, theorem.statement) for theorem in program.main.theorems)
+        for name, formula in stated:
+            if name in self._builder.assumed and isinstance(formula, Term):
+                yield name, formula
+        for facts in self._plan.families.values():
+            yield from ((name, formula) for name, formula in facts.items() if name in self._names)
+
+    def _list_reasons(self) -> Iterator[tuple[str, str, str]]:
+        """A lemma, a conjunct, and an action that breaks the conjunct without the lemma."""
+        outcome, invariant = self._attempt.outcome, self._plan.invariant
+        if not isinstance(outcome, Synthesised):
+            return
+        names = {lemma: conjunct.name for lemma, conjunct in outcome.lemmas.items()}
+        for reason in outcome.reasons:
+            if reason.lemma not in names or not reason.action:
+                continue
+            if reason.target is not None:
+                yield names[reason.lemma], names.get(reason.target, invariant.types.name), reason.action
+            elif not self._plan.step_goals:  # else the search has not told the goals apart
+                yield names[reason.lemma], invariant.goal.name, reason.action
+
+
+def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: Trials) -> dict[Term, Term]:
+    """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
+    found: dict[Term, Term] = {}
+    for attempt in attempts:
+        plan, source = attempt.checked.plan, attempt.checked.source
+        builder, invariant = ProofBuilder(plan, source.name), plan.invariant
+        names = [unit.name for unit in source.units]
+        if builder.initiation not in names:  # the strategies of ``verify prove`` have found this proof
+            continue
+        fixed = [invariant.types] if attempt.temporal else [invariant.types, invariant.goal]
+        types = [*reached([invariant.types.formula], plan.problem.system.definitions)]
+        candidates: list[tuple[Conjunct, Term]] = []
+        for lemma in invariant.conjuncts:
+            if lemma.defined or lemma in fixed or lemma.formula in found:
+                continue
+            found[lemma.formula] = nested(lemma.formula)
+            forms = dict.fromkeys(nested(simplified(lemma.formula, types, fewer)) for fewer in (False, True))
+            candidates += [(lemma, form) for form in forms if form != found[lemma.formula]]
+        context = replace(source, units=source.units[: names.index(builder.initiation)])
+        claims = [_claim_equivalence(builder, lemma, form) for lemma, form in candidates]
+        for (lemma, form), proved in zip(candidates, trials.try_cells(context, claims), strict=True):
+            if proved:  # the last form is the simplest
+                found[lemma.formula] = form
+    return found
+
+
+def _claim_equivalence(builder: ProofBuilder, lemma: Conjunct, new: Term) -> Cell:
+    invariant, system = builder.plan.invariant, builder.plan.problem.system
+    if lemma is invariant.goal:  # the steps of a temporal proof use it without the types
+        return Cell(print_formula(builtin("<=>", new, lemma.formula), system, ONE_LINE), in_next_state=False)
+    # Solvers often miss the number for which the old lemma implies the new one.
+    has_numbers = any(is_builtin_of(term, NUMBERS) for term in subterms(lemma.formula))
+    claim = print_formula(builtin("=>" if has_numbers else "<=>", new, lemma.formula), system, ONE_LINE)
+    proof = ByProof(tuple(builder.assumed), tuple(builder.unfolded([invariant.types, lemma])))
+    return Cell(f"({claim})", (invariant.types.name,), proof=proof, in_next_state=False)

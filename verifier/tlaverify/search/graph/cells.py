@@ -1,0 +1,159 @@
+"""A cell says that Init implies one conjunct, or that an action preserves it.
+
+Until the text is numbered, the label of a cell's step is the name of its conjunct: ``<1>TypeOK``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Set
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof, leaves, replaced
+from tlaverify.check.proofs.rename import renamed_proof
+
+AND: Final = " /\\ "
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    r"""The step ``premises /\ action /\ primed' => conjunct'`` with its proof.
+
+    premises, primed  the names of the conjuncts that it assumes in the first and in the next state.
+    action         the text of Init, Next or one action; empty if the premises alone imply the conjunct.
+    cases          a cell for each action of the system, if there are any.  ``proof`` is then their QED.
+    in_next_state  whether the conclusion has a prime.
+    """
+
+    conjunct: str
+    premises: tuple[str, ...] = ()
+    action: str = ""
+    primed: tuple[str, ...] = ()
+    proof: Draft = OBVIOUS
+    cases: tuple[Cell, ...] = ()
+    in_next_state: bool = True
+
+    @property
+    def statement(self) -> str:
+        conclusion = f"{self.conjunct}'" if self.in_next_state else self.conjunct
+        parts = (*self.premises, self.action, *(f"{name}'" for name in self.primed))
+        given = AND.join(part for part in parts if part)
+        return f"{given} => {conclusion}" if given else conclusion
+
+    @property
+    def draft(self) -> Draft:
+        """The whole proof, with a step for each case."""
+        if not self.cases:
+            return self.proof
+        steps = (case.as_step(str(number)) for number, case in enumerate(self.cases, 1))
+        return StepsProof((*steps, DraftStep("", "QED", self.proof)))
+
+    def as_step(self, label: str = "") -> DraftStep:
+        return DraftStep(label or self.conjunct, self.statement, self.draft)
+
+    @property
+    def is_consequence(self) -> bool:
+        """Whether other conjuncts imply this one in each state, so that no action matters."""
+        return not self.action
+
+    @property
+    def is_leaf(self) -> bool:
+        """Whether the proof is a single BY."""
+        return isinstance(self.proof, ByProof) and not self.cases
+
+    @property
+    def citations(self) -> ByProof:
+        """All that the proof cites, apart from its own steps."""
+        facts: list[str] = []
+        definitions: list[str] = []
+        for _, leaf in leaves(self.draft, ""):
+            if isinstance(leaf, ByProof):
+                facts += (fact for fact in leaf.facts if fact.startswith("<1>") or not fact.startswith("<"))
+                definitions += leaf.definitions
+        return ByProof(distinct(facts), distinct(definitions))
+
+    @property
+    def cited_conjuncts(self) -> tuple[str, ...]:
+        """The conjuncts whose steps the proof cites."""
+        return tuple(fact.removeprefix("<1>") for fact in self.citations.facts if fact.startswith("<1>"))
+
+    @property
+    def dependencies(self) -> tuple[str, ...]:
+        """The other conjuncts that the cell assumes or cites."""
+        names = (*self.premises, *self.primed, *self.cited_conjuncts)
+        return distinct(name for name in names if name != self.conjunct)
+
+    def split(self, cases: Iterable[Cell], definitions: tuple[str, ...]) -> Cell:
+        """Prove the cell by cases.  ``definitions`` turn Next into the disjunction of their actions."""
+        cases = tuple(cases)
+        labels = tuple(f"<2>{number}" for number in range(1, len(cases) + 1))
+        return replace(self, cases=cases, proof=ByProof(labels, definitions))
+
+    def rename(self, names: Mapping[str, str]) -> Cell:
+        """Replace names.  A premise or citation whose new name is empty is dropped."""
+        labels = {f"<1>{old}": new and f"<1>{new}" for old, new in names.items()}
+        return replace(
+            self,
+            conjunct=names.get(self.conjunct, self.conjunct),
+            premises=distinct(names.get(name, name) for name in self.premises),
+            primed=distinct(names.get(name, name) for name in self.primed),
+            proof=renamed_proof(self.proof, {**labels, **names}),
+            cases=tuple(case.rename(names) for case in self.cases),
+        )
+
+    def assume_cited(self, conjuncts: Collection[str]) -> Cell:
+        """Assume these conjuncts in the next state, instead of citing their steps."""
+        return replace(
+            self,
+            primed=distinct((*self.primed, *conjuncts)),
+            proof=renamed_proof(self.proof, {f"<1>{name}": "" for name in conjuncts}),
+            cases=tuple(case.assume_cited(conjuncts) for case in self.cases),
+        )
+
+    def expand(self, definitions: Collection[str]) -> Cell:
+        """Let each leaf expand these definitions, too, except for the QED of the cases."""
+        if self.cases:
+            return replace(self, cases=tuple(case.expand(definitions) for case in self.cases))
+        longer = {
+            step: ByProof(leaf.facts, (*leaf.definitions, *definitions))
+            for step, leaf in leaves(self.proof, "")
+            if isinstance(leaf, ByProof)
+        }
+        return self.replace_proofs(longer, "")
+
+    def replace_proofs(self, proofs: Mapping[str, Draft], step: str) -> Cell:
+        """Take over the proofs, which are given by the ids of steps.  ``step`` is this cell's id."""
+        if not self.cases or step in proofs:
+            return replace(self, proof=replaced(self.proof, proofs, step), cases=())
+        cases = (case.replace_proofs(proofs, f"{step}!<2>{n}") for n, case in enumerate(self.cases, 1))
+        return replace(self, proof=proofs.get(f"{step}!<2>QED", self.proof), cases=tuple(cases))
+
+    def drop_premises(self, idle: Mapping[str, Set[str]], step: str) -> Cell:
+        """Drop premises such as ``A`` or ``A'``, which are given by step ids.  ``step`` is this cell's id."""
+        if not self.cases:
+            dropped = idle.get(step, frozenset())
+            premises = tuple(name for name in self.premises if name not in dropped)
+            primed = tuple(name for name in self.primed if f"{name}'" not in dropped)
+            return replace(self, premises=premises, primed=primed)
+        cases = tuple(case.drop_premises(idle, f"{step}!<2>{n}") for n, case in enumerate(self.cases, 1))
+        before = {name for case in cases for name in case.premises}
+        before.update(replace(self, cases=()).citations.definitions)  # a searched QED may use a premise
+        after = {name for case in cases for name in case.primed}
+        premises = tuple(name for name in self.premises if name in before)
+        primed = tuple(name for name in self.primed if name in after)
+        return replace(self, premises=premises, primed=primed, cases=cases)
+
+
+def distinct(names: Iterable[str]) -> tuple[str, ...]:
+    """The names in their order, without repetitions and empty ones."""
+    return tuple(dict.fromkeys(name for name in names if name))
+
+
+def join_steps(
+    steps: Iterable[DraftStep], definitions: Iterable[str], facts: Iterable[str] = (), level: int = 1
+) -> StepsProof:
+    """Add a QED that cites all steps, and these definitions and facts."""
+    steps = tuple(steps)
+    labels = (f"<{level}>{step.label}" for step in steps)
+    qed = ByProof((*labels, *facts), tuple(definitions))
+    return StepsProof((*steps, DraftStep("", "QED", qed)))

@@ -1,0 +1,178 @@
+"""The conjuncts of a model's inductive invariant, each with the cells that prove it.
+
+Source: Schultz, Ashton, Howard and Tripakis, "Scalable, interpretable distributed protocol verification by
+inductive proof slicing" (2024).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from enum import IntEnum, auto
+from typing import Final
+
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.kernel.term import Term, is_builtin_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.cells import Cell, distinct
+from tlaverify.search.graph.nesting import with_quantifiers_in_line
+from tlaverify.search.infer.clauses.simplify import NUMBERS, clause_of
+
+
+class Role(IntEnum):
+    """Why the graph has a formula.  Of several roles, the last one counts."""
+
+    LEMMA = auto()
+    GOAL = auto()
+    TYPES = auto()
+    STEP_GOAL = auto()
+    """An action that the invariant implies, for a temporal property.  It is not part of the invariant."""
+
+
+@dataclass
+class Row:
+    """A conjunct and its cells.
+
+    definition    the text that defines its name; empty if the module has it already.
+    initiation    None for a step goal.
+    restrictions  the assumptions that fix a constant, and that the cells may cite.
+    """
+
+    formula: Term
+    role: Role
+    definition: str
+    initiation: Cell | None
+    consecution: Cell
+    restrictions: frozenset[Term] = frozenset()
+    comment: str = ""
+
+    @property
+    def dependencies(self) -> tuple[str, ...]:
+        initially = self.initiation.dependencies if self.initiation else ()
+        return distinct((*self.consecution.dependencies, *initially))
+
+
+class ProofGraph:
+    """The proved conjuncts of all checks of one system.
+
+    rows      by the names of the conjuncts.
+    reasons   for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
+    replaced  the present name for each name that has left the graph; empty if nothing has taken its place.
+    """
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self.system: Final = system
+        self.rows: dict[str, Row] = {}
+        self.reasons: dict[tuple[str, str], str] = {}
+        self.replaced: Final[dict[str, str]] = {}
+
+    def add(self, row: Row) -> None:
+        """Add a conjunct.  Of two proofs, the one that assumes less serves the users of both."""
+        known = self.rows.setdefault(row.consecution.conjunct, row)
+        known.role = max(known.role, row.role)
+        if row.restrictions <= known.restrictions and _count_demands(row) < _count_demands(known):
+            known.initiation, known.consecution = row.initiation, row.consecution
+            known.restrictions = row.restrictions
+
+    def select(self, *roles: Role) -> list[str]:
+        return [name for name, row in self.rows.items() if row.role in roles]
+
+    @property
+    def conjuncts(self) -> list[str]:
+        return self.select(Role.LEMMA, Role.GOAL, Role.TYPES)
+
+    @property
+    def own_lemmas(self) -> list[str]:
+        """The lemmas that the user's module does not define."""
+        return [name for name in self.select(Role.LEMMA) if self.rows[name].definition]
+
+    @property
+    def over_numbers(self) -> set[str]:
+        """The conjuncts that quantify over numbers.  They seldom have a term that can serve as a trigger."""
+        found = set()
+        for name in self.conjuncts:
+            bounds, _, _ = clause_of(self.rows[name].formula)
+            if any(is_builtin_of(bound.domain, NUMBERS) for bound in bounds):
+                found.add(name)
+        return found
+
+    def reach(self, names: Iterable[str]) -> list[str]:
+        """The named rows and all that they depend on, in the order of the graph."""
+        reached = list(distinct(self.replaced.get(name, name) for name in names))
+        for name in reached:  # grows during the iteration
+            reached += [
+                other for other in self.rows[name].dependencies if other in self.rows and other not in reached
+            ]
+        return [name for name in self.rows if name in reached]
+
+    def find_users(self, name: str) -> list[Cell]:
+        """The consecution cells of the other rows that depend on the conjunct."""
+        return [row.consecution for row in self.rows.values() if name in row.dependencies]
+
+    def list_definitions(self, names: Iterable[str]) -> tuple[str, ...]:
+        """What a step must expand to use these conjuncts."""
+        cells = filter(None, (self.rows[name].initiation for name in names))
+        return distinct(name for cell in cells for name in cell.citations.definitions)
+
+    def exchange_premise(self, cell: Cell, old: str, new: Sequence[str]) -> Cell:
+        """Return a leaf cell with these conjuncts in place of the premise ``old``."""
+        premises: list[str] = []
+        for premise in cell.premises:
+            premises += new if premise == old else [premise]
+        cited = cell.citations
+        proof = replace(cited, definitions=distinct((*cited.definitions, *self.list_definitions(new))))
+        cell = replace(cell, premises=distinct(premises), proof=proof)
+        return cell if old in new else cell.rename({old: ""})
+
+    def update(self, cells: Iterable[Cell]) -> None:
+        """Replace consecution cells."""
+        for cell in cells:
+            self.rows[cell.conjunct].consecution = cell
+
+    def remove(self, name: str) -> None:
+        """Remove a conjunct on which no other row depends."""
+        if self.rows.pop(name).definition:
+            self._replace_name(name, "")
+
+    def remove_unused_lemmas(self) -> None:
+        needed = self.reach(self.select(Role.GOAL, Role.TYPES, Role.STEP_GOAL))
+        for name in self.select(Role.LEMMA):
+            if name not in needed:
+                self.remove(name)
+
+    def subsume(self, weak: str, strong: str) -> None:
+        """Remove the type invariant ``weak``, and let the cells assume ``strong`` instead."""
+        del self.rows[weak]
+        self.rows = {strong: self.rows[strong], **self.rows}  # the types come first
+        for row in self.rows.values():
+            if weak in row.consecution.cited_conjuncts:  # the step of the stronger one may need lemmas
+                row.consecution = row.consecution.assume_cited([weak])
+        self.rename(weak, strong)
+
+    def rename(self, old: str, new: str) -> None:
+        names = {old: new}
+        self.rows = {names.get(name, name): row for name, row in self.rows.items()}
+        for row in self.rows.values():
+            row.initiation = row.initiation and row.initiation.rename(names)
+            row.consecution = row.consecution.rename(names)
+        self.reasons = {
+            (names.get(lemma, lemma), names.get(target, target)): action
+            for (lemma, target), action in self.reasons.items()
+        }
+        self._replace_name(old, new)
+
+    def _replace_name(self, old: str, new: str) -> None:
+        earlier = [name for name, present in self.replaced.items() if present == old]
+        self.replaced.update(dict.fromkeys([*earlier, old], new))
+
+
+def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 4) -> str:
+    """The text of a formula in the system's module; by default, as the indented body of a definition."""
+    return with_quantifiers_in_line(show(formula, width, names=NamesAt(system.module.scope)))
+
+
+def _count_demands(row: Row) -> tuple[int, ...]:
+    cell = row.consecution
+    return len(row.restrictions), len(cell.primed), len(cell.cited_conjuncts), len(cell.premises)

@@ -1,0 +1,243 @@
+r"""Remove the premises, facts and definitions that a step does not need.
+
+Before: ``TypeOK /\ A /\ B /\ Next => B'  BY NType DEF Next, TypeOK, A, B, Node``
+After:  ``TypeOK /\ B /\ Next => B'       BY DEF Next, TypeOK, B``
+
+The reader then sees what a step depends on, and tlapm's solver is not led astray by idle quantifiers. The
+types and the actions always stay, so that a step survives most changes of the specification.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.language.semantics.printing import called
+from tlaverify.search.engine.effort import FIRST_PASSES, Effort
+from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
+from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.outline import Outline
+from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.writer import STUTTERING, replace_leaves
+from tlaverify.solvers.schedule.result import Result
+
+_EFFORT: Final = replace(FIRST_PASSES, factor=0.5)
+"""A step that only just succeeds is no improvement, so a trial gets half of the budget."""
+_EASY_EFFORT: Final = Effort("first", 0.1, ("typed-def",))
+_EASY_SHARE: Final = 0.05
+"""A step that needed less than this share of ``_EFFORT`` goes on with ``_EASY_EFFORT``.
+
+That leaves it four times what it needed.  A trial that lacks a fact often uses up its whole budget.
+"""
+_MAX_WORK: Final = 10.0
+_MAX_WORK_OF_STEP: Final = 1.0
+"""The nominal seconds after which the trials end, for the module and for one step.
+
+A proof should not take much longer to shorten than to find, and one hard step should not starve the others.
+"""
+
+
+def minimise_steps(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+    """Shorten all steps in rounds, so that the workers share the trials and the steps share the budget."""
+    for row in graph.rows.values():
+        cell = row.consecution
+        # Citing the step of the types would give the solver Next a second time.
+        if all(case.is_leaf for case in cell.cases or [cell]):
+            row.consecution = cell.assume_cited(cell.cited_conjuncts)
+    steps = [
+        _Step(obligation, leaf, graph, outline) for obligation, leaf in trials.list_leaves(graph, outline)
+    ]
+    removals = {step: step.propose_removals() for step in steps}
+    while sum(step.work for step in steps) < _MAX_WORK:
+        batches: dict[Effort, list[tuple[_Step, list[str]]]] = {}
+        for step in steps:
+            if step.work < _MAX_WORK_OF_STEP and (names := next(removals[step], None)):
+                batches.setdefault(step.effort, []).append((step, names))
+        if not batches:
+            break
+        for effort, batch in batches.items():
+            results = trials.run([step.without(names) for step, names in batch], effort)
+            for (step, names), result in zip(batch, results, strict=True):
+                step.record(names, result)
+    proofs = {step.obligation.step: step.proof for step in steps}
+    replace_leaves(graph, outline, proofs, {step.obligation.step: step.idle for step in steps})
+    graph.remove_unused_lemmas()
+
+
+def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+    """Remove the definitions that only a dropped conjunct has used.  This needs no solver."""
+    proofs = {o.step: _Step(o, leaf, graph, outline).proof for o, leaf in trials.list_leaves(graph, outline)}
+    replace_leaves(graph, outline, proofs, {})
+
+
+class _Step:
+    """A leaf proof and its obligation, which lose the same citations.
+
+    idle  the lost premises.
+    work  the nominal seconds of its trials.
+    """
+
+    def __init__(self, obligation: Obligation, proof: ByProof, graph: ProofGraph, outline: Outline) -> None:
+        self.obligation, self.proof = obligation, proof
+        self.effort, self.work = _EFFORT, 0.0
+        self._outline: Final = outline
+        self._conjuncts: Final = set(graph.conjuncts)
+        self._types: Final = set(graph.select(Role.TYPES))
+        self.idle: Final[set[str]] = set()
+        self._symbols: Final = {called(symbol, obligation.names): symbol for symbol in obligation.visible}
+        self._facts: Final = {
+            h.name: h
+            for h in obligation.hypotheses
+            if h.name in proof.facts and outline.is_background(h.name)
+        }
+        self.remove(())
+
+    def without(self, names: Collection[str]) -> Obligation:
+        goal, gone = self.obligation.goal, _with_primed(names)
+        if any(self._name(premise) in gone for premise in self._premises()):
+            kept = [premise for premise in self._premises() if self._name(premise) not in gone]
+            goal = builtin("=>", conjunction(kept), self._conclusion())
+        return replace(
+            self.obligation,
+            goal=goal,
+            hypotheses=tuple(h for h in self.obligation.hypotheses if h.name not in names),
+            visible=self.obligation.visible - {self._symbols.get(name) for name in names},
+        )
+
+    def remove(self, names: Collection[str]) -> None:
+        """Remove these citations, and the definitions that only they have led to."""
+        self.obligation, gone = self.without(names), set(names)
+        self.idle.update(_with_primed(names))
+        stated = [h.statement for h in self.obligation.hypotheses if h.name not in COUNTING_FACTS]
+        if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
+            reached = self._reached(self.obligation.goal, *terms)
+            gone.update(name for name, symbol in self._symbols.items() if symbol not in reached)
+        self.proof = ByProof(
+            tuple(name for name in self.proof.facts if name not in gone),
+            tuple(name for name in self.proof.definitions if name not in gone),
+        )
+
+    def record(self, names: Collection[str], result: Result) -> None:
+        """Take note of the trial without these citations."""
+        self.work += result.work
+        if result.proved:
+            self.remove(names)
+            if _is_easy(result):
+                self.effort = _EASY_EFFORT
+
+    def propose_removals(self) -> Iterator[list[str]]:
+        """The citations to try without, one kind after the other.  The caller records each trial."""
+        yield from _bisect(self._lemmas(), self._lemmas)
+        yield from _bisect(self._background(), self._background)
+        helpers = self._helpers()
+        misleading = [name for name in helpers if self._may_mislead(name)]
+        if helpers != misleading:
+            yield helpers
+        yield from _bisect(misleading, self._helpers)
+
+    def _may_mislead(self, helper: str) -> bool:
+        """Whether hiding the helper is worth a trial.  A tuple, an enumeration or an interval is harmless."""
+        definition = self.obligation.definitions.get(self._symbols[helper])
+        return definition is None or not is_builtin_of(definition.body, ("<<>>", "{}", "..", "+", "-"))
+
+    def _background(self) -> list[str]:
+        return [*self._next_types(), *self._assumptions()]
+
+    def _reached(self, *terms: Term) -> Collection[Symbol]:
+        known = self.obligation.definitions
+        return symbols_in(conjunction(terms), {s: known[s] for s in self.obligation.visible if s in known})
+
+    def _conclusion(self) -> Term:
+        goal = self.obligation.goal
+        return goal.args[1] if is_builtin(goal, "=>") else goal
+
+    def _premises(self) -> list[Term]:
+        goal = self.obligation.goal
+        return [*conjuncts(goal.args[0])] if is_builtin(goal, "=>") else []
+
+    def _name(self, premise: Term) -> str:
+        if is_builtin(premise, "'"):
+            return f"{self._name(premise.args[0])}'"
+        return called(premise.op, self.obligation.names) if isinstance(premise, Apply) else ""
+
+    def _next_types(self) -> list[str]:
+        names = [*map(self._name, self._premises())]
+        return [f"{name}'" for name in names if name in self._types and f"{name}'" in names]
+
+    def _lemmas(self) -> list[str]:
+        shown, lemmas = self._reached(self._conclusion()), self._conjuncts - self._types
+        return [
+            n for n in reversed(self.proof.definitions) if n in lemmas and self._symbols.get(n) not in shown
+        ]
+
+    def _assumptions(self) -> list[str]:
+        """The added ones go first, so that a step rests on the user's own if it can."""
+        facts = [self._facts[name] for name in reversed(self.proof.facts) if name in self._facts]
+        others = (h.statement for h in self.obligation.hypotheses if h.name not in self._facts)
+        reached = self._reached(self.obligation.goal, *(s for s in others if isinstance(s, Term)))
+        if any(symbol.scope == "FiniteSets" for symbol in reached):
+            # Our encodings know the theorems about finite sets, but tlapm needs their citations.
+            facts = [fact for fact in facts if _is_about_constants(fact, self.obligation)]
+        return sorted((fact.name for fact in facts), key=lambda name: not self._outline.is_added(name))
+
+    def _helpers(self) -> list[str]:
+        """The operators that the formulas use.  ENABLED can only be expanded together with all of them."""
+        step = self.obligation.step
+        if self.obligation.backends or not self._conjuncts.intersection(self.proof.definitions):
+            return []
+        highest = Level.CONSTANT if step.endswith(f"<1>{STUTTERING}") else Level.STATE
+        stated = symbols_in(self.obligation.goal)
+        symbols = ((n, self._symbols.get(n)) for n in self.proof.definitions if n not in self._conjuncts)
+        return [name for name, s in symbols if s is not None and s.level <= highest and s not in stated]
+
+
+def _bisect(names: list[str], remaining: Callable[[], list[str]]) -> Iterator[list[str]]:
+    """Propose all names, and then each half of those that stay.  Most citations are needless."""
+    present = remaining()
+    names = [name for name in names if name in present]
+    if names:
+        yield names
+    while len(names) > 1 and set(names) & set(remaining()):
+        middle = len(names) // 2
+        first, names = names[:middle], names[middle:]
+        yield from _bisect(first, remaining)
+        # If the whole first half could go, the second half has a needed name, and would fail as a whole.
+        if set(first) & set(remaining()):
+            yield from _bisect(names, remaining)
+            return
+
+
+def _is_easy(result: Result) -> bool:
+    """Whether the first pass has proved each query with a small part of its budget."""
+    return bool(result.attempts) and all(
+        attempt.name == "typed"
+        and attempt.outcome
+        and attempt.outcome.resources < _EASY_SHARE * attempt.budget
+        for attempt in result.attempts
+    )
+
+
+def _with_primed(names: Collection[str]) -> set[str]:
+    return {*names, *(f"{name}'" for name in names)}
+
+
+def _is_about_constants(fact: Hypothesis, obligation: Obligation) -> bool:
+    """Whether the fact mentions a constant of the specification, unlike a theorem of mathematics."""
+    symbols = symbols_in(fact.statement, obligation.definitions) if isinstance(fact.statement, Term) else ()
+    return any(symbol.kind is Kind.CONSTANT for symbol in symbols)

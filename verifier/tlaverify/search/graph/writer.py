@@ -1,0 +1,160 @@
+"""Write the module for a proof graph.  It has only the units on which a final theorem rests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Set
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.rename import numbered, renamed_proof, words_in
+from tlaverify.search.graph.cells import AND, Cell, join_steps
+from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.outline import Induction, Outline
+
+STUTTERING: Final = "0"
+"""The label of the stuttering step, which no conjunct can have as its name."""
+
+
+def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) -> ProofModule:
+    """The whole module.  Without numbers, the label of a cell is the name of its conjunct."""
+    units = list(_write_preamble(graph, outline))
+    for induction in outline.inductions.values():
+        units += _write_induction(graph, outline, induction)
+    for name, unit in outline.below.items():
+        units.append(_write_step_lemma(graph, outline, name) if name in outline.step_lemmas else unit)
+    used = set(outline.theorems)
+    kept: list[ModuleUnit] = []
+    for unit in reversed(units):
+        if unit.identifier not in used:
+            continue
+        proof = unit.proof and renamed_proof(unit.proof, graph.replaced | outline.cited_for)
+        if proof and not outline.is_auxiliary(unit.identifier):
+            proof = _cite_portable_facts(proof, outline)
+        if proof and with_numbers:
+            proof = numbered(proof)
+        kept.insert(0, replace(unit, proof=proof))
+        used.update(list_words(kept[0]))
+    return _assemble(outline, kept)
+
+
+def write_context(graph: ProofGraph, outline: Outline) -> ProofModule:
+    """The module with just what the cells may cite."""
+    step_goals = (unit for unit in outline.below.values() if unit.title)
+    return _assemble(outline, [*_write_preamble(graph, outline), *step_goals])
+
+
+def replace_leaves(
+    graph: ProofGraph, outline: Outline, proofs: Mapping[str, ByProof], idle: Mapping[str, Set[str]]
+) -> None:
+    """Take over proofs and drop idle premises, by the ids of their steps in the module without numbers."""
+
+    def find_id(theorem: str, label: str) -> str:
+        return f"{outline.name}!{theorem}!<1>{label}"
+
+    def change(cell: Cell, theorem: str) -> Cell:
+        step = find_id(theorem, cell.conjunct)
+        return cell.replace_proofs(proofs, step).drop_premises(idle, step)
+
+    for induction in outline.inductions.values():
+        for row in (graph.rows[name] for name in graph.conjuncts):
+            row.initiation = row.initiation and change(row.initiation, induction.initiation)
+            row.consecution = change(row.consecution, induction.consecution)
+        induction.stuttering = proofs.get(find_id(induction.consecution, STUTTERING), induction.stuttering)
+    for name, lemma in outline.step_lemmas.items():
+        graph.update(change(graph.rows[goal].consecution, name) for goal in lemma.goals)
+        lemma.stuttering = proofs.get(find_id(name, STUTTERING), lemma.stuttering)
+    for name, unit in outline.below.items():
+        if unit.proof is not None:
+            outline.below[name] = replace(unit, proof=replaced(unit.proof, proofs, f"{outline.name}!{name}"))
+
+
+def find_repeated_cells(graph: ProofGraph, outline: Outline) -> set[str]:
+    """The ids of the steps whose cells an earlier lemma has, too.  A cell must be changed only once."""
+    uses = [
+        ([i.initiation, i.consecution], list_members(graph, outline, i)) for i in outline.inductions.values()
+    ]
+    uses += (([name], list(lemma.goals)) for name, lemma in outline.step_lemmas.items())
+    seen: set[str] = set()
+    repeated: set[str] = set()
+    for theorems, names in uses:
+        repeated.update(f"{outline.name}!{t}!<1>{name}" for t in theorems for name in names if name in seen)
+        seen.update(names)
+    return repeated
+
+
+def list_members(graph: ProofGraph, outline: Outline, induction: Induction) -> list[str]:
+    """The conjuncts of an induction's invariant.  A step comes before the steps that cite it."""
+    reached = (name for name in graph.reach(induction.roots) if name not in outline.derived)
+    rows = {name: graph.rows[name] for name in reached if graph.rows[name].role is not Role.STEP_GOAL}
+    cells = (cell for row in rows.values() for cell in (row.initiation, row.consecution) if cell)
+    cited = {name for cell in cells for name in cell.cited_conjuncts}
+    return sorted(rows, key=lambda name: name not in cited)
+
+
+def list_words(unit: ModuleUnit) -> list[str]:
+    """The identifiers in a unit, without those in comments."""
+    lines = (line for line in unit.text().split("\n") if not line.lstrip().startswith("\\*"))
+    return [word for line in lines for word in words_in(line)]
+
+
+def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]:
+    yield from outline.assumptions.values()
+    for name, row in graph.rows.items():
+        if row.definition:
+            comment = Comment.TYPES if row.role is Role.TYPES else row.comment
+            yield ModuleUnit("", name, row.definition, comment=comment)
+    yield from outline.above.values()
+
+
+def _write_induction(graph: ProofGraph, outline: Outline, induction: Induction) -> Iterator[ModuleUnit]:
+    whole, system = induction.name, outline.system
+    names = list_members(graph, outline, induction)
+    rows = [graph.rows[name] for name in names]
+    yield ModuleUnit("", whole, "\n".join(f"/\\ {name}" for name in names), comment=Comment.INVARIANT)
+
+    steps = [row.initiation.as_step() for row in rows if row.initiation]
+    yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
+
+    # Stuttering comes first, so that the steps that a repair appends are numbered in order.
+    stuttering = Cell(whole, (whole,), system.unchanged, proof=induction.stuttering)
+    steps = [stuttering.as_step(STUTTERING), *(row.consecution.as_step() for row in rows)]
+    claim = replace(stuttering, action=system.step)
+    yield ModuleUnit("LEMMA", induction.consecution, claim.statement, join_steps(steps, [whole]))
+
+
+def _write_step_lemma(graph: ProofGraph, outline: Outline, name: str) -> ModuleUnit:
+    lemma = outline.step_lemmas[name]
+    whole = lemma.induction.name
+    cells = [graph.rows[goal].consecution for goal in lemma.goals]
+    claim = Cell(AND.join(lemma.goals), (whole,), outline.system.step, in_next_state=False)
+    stuttering = replace(claim, action=outline.system.unchanged, proof=lemma.stuttering)
+    steps = [stuttering.as_step(STUTTERING), *(cell.as_step() for cell in cells)]
+    facts = [lemma.induction.consecution] if any(cell.primed for cell in cells) else []
+    return ModuleUnit("LEMMA", name, claim.statement, join_steps(steps, [whole], facts))
+
+
+def _cite_portable_facts(proof: Draft, outline: Outline) -> Draft:
+    """Also cite the corollaries of facts, and use no instance of a module that is extended anyway."""
+    needless = tuple(
+        f"{name}!" for name, unit in outline.below.items() if unit.instance_of in outline.extends
+    )
+    changed = {}
+    for step, leaf in leaves(proof, ""):
+        if isinstance(leaf, ByProof):
+            facts = [fact.partition("!")[2] if fact.startswith(needless) else fact for fact in leaf.facts]
+            corollaries = [outline.corollaries[fact] for fact in facts if fact in outline.corollaries]
+            changed[step] = replace(leaf, facts=(*facts, *corollaries))
+    return replaced(proof, changed, "")
+
+
+def _assemble(outline: Outline, units: list[ModuleUnit]) -> ProofModule:
+    units = sorted(units, key=lambda unit: unit.keyword != "ASSUME")
+    # tlapm spends time on an instance in each later obligation, so it stands right before its first use.
+    for instance in [unit for unit in units if unit.instance_of]:
+        units.remove(instance)
+        uses = (index for index, unit in enumerate(units) if instance.name in list_words(unit))
+        units.insert(next(uses, 0), instance)
+    return ProofModule(outline.name, outline.extends, tuple(units))

@@ -1,0 +1,107 @@
+"""Make a report describe the module that is written, instead of the proofs that the searches have found.
+
+The module has simpler and fewer lemmas.  Its theorems share an invariant, so each may assume more or less.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence, Set
+from dataclasses import replace
+
+from tlaverify.kernel.term import Term
+from tlaverify.language.syntax import ast
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.answers.answer import InferReport, ProofAttempt
+from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.invariance.outcome import ProofSummary, Synthesised, UsedLemma
+from tlaverify.search.repair.generate import GeneratedModule, theorem_for
+from tlaverify.search.repair.protected import digest
+from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.workbench import Version, Workbench
+
+
+def describe_written(report: InferReport, generated: GeneratedModule, bench: Workbench) -> InferReport:
+    """Return the report with the lemmas, assumptions and text of the module.  No verdict changes."""
+    version, graph = generated.version, generated.graph
+    if graph is None:  # the module has the searches' own proofs
+        return report
+    results = tuple(map(bench.result, version.obligations))
+
+    def describe(name: str, attempt: ProofAttempt) -> ProofAttempt:
+        theorem = theorem_for(version, report, name)
+        assert theorem is not None  # the certificate has found it
+        support = _find_support(version, theorem)
+        assumptions = _list_assumptions(report, attempt, version, support)
+        checked = replace(attempt.checked, text=version.text, module=version.snapshot, results=results)
+        outcome, temporal = attempt.outcome, attempt.temporal
+        if isinstance(outcome, Synthesised):
+            sentences = {lemma.formula: lemma.sentence for lemma in outcome.list_lemmas(name)}
+            lemmas = _list_lemmas(graph, generated.roots[generated.theorems[name]], name)
+            summary = ProofSummary(
+                tuple(replace(lemma, sentence=sentences.get(lemma.formula, "")) for lemma in lemmas),
+                assumptions,
+                obligations=sum(result.step.split("!")[1] in support for result in results),
+            )
+            outcome = replace(outcome, checked=checked, written=summary)
+        temporal = temporal and replace(temporal, checked=checked)
+        return replace(
+            attempt, outcome=outcome, temporal=temporal, proof=version.text, assumptions=assumptions
+        )
+
+    answers = (
+        replace(a, attempt=describe(a.check.name, a.attempt)) if a.attempt and a.attempt.proved else a
+        for a in report.answers
+    )
+    return replace(report, answers=tuple(answers))
+
+
+def find_unreported_assumptions(report: InferReport, name: str, version: Version) -> list[str]:
+    """The module's own ASSUMEs on which the check's theorem rests, although the report does not list them."""
+    attempt, theorem = report.proofs[name], theorem_for(version, report, name)
+    if theorem is None:
+        return []
+    module, support, program = version.module, _find_support(version, theorem), attempt.checked.module.program
+    assert program is not None
+    listed = {digest(fact.statement, program.main) for fact in program.main.assumes}
+    return [a.name for a in module.assumes if a.name in support and digest(a.statement, module) not in listed]
+
+
+def _find_support(version: Version, theorem: ast.Theorem) -> set[str]:
+    """The names of the theorem and of the module's units on which it rests."""
+    units = named_units(version.editor.tree)
+    return {theorem.name or "", *(used_by(names_in(theorem), units) & units.keys())}
+
+
+def _list_assumptions(
+    report: InferReport, attempt: ProofAttempt, version: Version, support: Set[str]
+) -> tuple[tuple[str, Term], ...]:
+    """The assumptions that the user has stated, and the added ones on which the theorem rests."""
+    module = version.module
+    stated = {fact.statement for fact in report.subject.system.module.assumes}
+    found = {digest(f, module): (origin, f) for origin, f in attempt.assumptions if f in stated}
+    origins = {
+        digest(f, module): origin for proof in report.proofs.values() for origin, f in proof.assumptions
+    }
+    for fact in module.assumes:
+        if fact.name in support and isinstance(fact.statement, Term):
+            key = digest(fact.statement, module)
+            found.setdefault(key, (origins.get(key, fact.name), fact.statement))
+    return tuple(found.values())
+
+
+def _list_lemmas(graph: ProofGraph, roots: Sequence[str], goal: str) -> Iterator[UsedLemma]:
+    """The conjuncts that a theorem needs besides the types and its own goal, which is called ``goal``."""
+    reached = graph.reach(roots)
+    lemmas = [name for name in reached if name not in roots and graph.rows[name].role is not Role.TYPES]
+
+    def name_target(target: str) -> str:
+        if target in lemmas or graph.rows[target].role in (Role.TYPES, Role.STEP_GOAL):
+            return target
+        return goal
+
+    for name in lemmas:
+        row = graph.rows[name]
+        formula = row.formula if row.definition else unfold_head(row.formula, graph.system.definitions)
+        users = [target for target in reached if name in graph.rows[target].dependencies]
+        needs = tuple((name_target(target), graph.reasons.get((name, target), "")) for target in users)
+        yield UsedLemma(name, formula, needs)
