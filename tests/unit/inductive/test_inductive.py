@@ -23,7 +23,6 @@ from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
 from tlaverify.search.inductive.table import CellStatus
-from tlaverify.search.invariance.certify.check import Checked
 
 ROOT = Path(__file__).parents[3]
 PAGE = ROOT / "docs" / "inductive.md"
@@ -301,11 +300,13 @@ def test_a_searched_proof_cannot_rest_on_something_open(
     Path("Powers.tla").write_text(POWERS, encoding="utf-8")
     lemmas = (r"x \in Nat", "Power(x) > x", "x < Power(x) \\/ x < 0")
 
-    def complete(checked: Checked, _: Prover) -> dict[str, Draft]:
+    def complete(_module: object, steps: list[str], _prover: Prover) -> dict[str, Draft]:
         names = ("Next", "Lemma1", "Lemma2", "Lemma3")
-        return {r.step: ByProof((fact,), names) for r in checked.unproved}
+        return {step: ByProof((fact,), names) for step in steps}
 
-    monkeypatch.setattr("tlaverify.search.inductive.checker.complete_proof", complete)  # a faulty search
+    monkeypatch.setattr(
+        "tlaverify.search.inductive.table_proof.prove_open_steps", complete
+    )  # a faulty search
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
         table = check_candidate(question, prover, InductiveOptions(), Workspace())

@@ -117,7 +117,7 @@ def inductive(
         on_cells=on_cells,
     )
     if caches is not None:
-        options = options if job.options.recheck else replace(options, cache=caches.modules)
+        options = options if job.options.recheck else replace(options, cache=caches)
         caches.outcomes.close()  # the workers open it again
     try:
         with CancellableProver(job.options, caches.outcomes if caches else None) as prover:

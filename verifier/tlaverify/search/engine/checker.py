@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from math import inf
-from typing import Final
+from typing import Final, TypeVar
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
@@ -18,6 +18,8 @@ from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.run import nominal_microseconds
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+T = TypeVar("T")
+
 _QUICK_BATCH: Final = 32
 _LONG_BATCH: Final = 4
 """The obligations between two checkpoints.  With the whole portfolio, each can take several seconds.
@@ -29,10 +31,18 @@ They must not depend on the number of workers, or the order of the turns would.
 class Checker:
     """Remembers the results of a prover by the digests of the obligations.
 
-    cache  keeps the results for later runs.
+    cache   keeps the results for later runs.
+    on_ask  is called with each result that needed a solver.
     """
 
-    def __init__(self, prover: Prover, cache: SqliteCache | None = None) -> None:
+    def __init__(
+        self,
+        prover: Prover,
+        cache: SqliteCache | None = None,
+        on_ask: Callable[[Result], None] = lambda _: None,
+    ) -> None:
+        self._on_ask: Final = on_ask
+        self._failed_searches: Final[set[tuple[str, str]]] = set()
         self._stored: Final = None if cache is None else TrialCache(cache)
         self.prover: Final = prover
         self._proofs: Final[dict[str, Result]] = {}
@@ -58,6 +68,29 @@ class Checker:
             self._results[digest, options] = result
             if result.proved:
                 self._proofs[digest] = result
+
+    def restore_proof(self, obligation: Obligation, efforts: Sequence[Options]) -> None:
+        """Load a proof that an earlier run has found with any of these options."""
+        if self._stored is None or obligation_digest(obligation) in self._proofs:
+            return
+        for options in efforts:
+            if (result := self._stored.find(obligation, options)) and result.proved:
+                self.remember(obligation, options, result)
+                return
+
+    def search_unless_failed(self, name: str, obligation: Obligation, search: Callable[[], T]) -> T | None:
+        """Run a deterministic search about the obligation, unless it has found nothing before."""
+        key, options = (name, obligation_digest(obligation)), self.prover.options
+        if key in self._failed_searches or (
+            self._stored and self._stored.has_failed(name, obligation, options)
+        ):
+            return None
+        if found := search():
+            return found
+        self._failed_searches.add(key)
+        if self._stored is not None:
+            self._stored.keep_failure(name, obligation, options)
+        return None
 
     def results(
         self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True
@@ -97,6 +130,7 @@ class Checker:
             if self._stored is not None:
                 self._stored.keep(goals[number].obligation, options, result)
             yield new[number], result
+            self._on_ask(result)
         if saved:  # the cache saves time but no budget, so that it does not change the turns
             charge(Operation.SOLVER_MICROSECOND, saved)
 

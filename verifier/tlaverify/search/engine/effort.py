@@ -23,6 +23,8 @@ class Effort:
 
     def apply(self, options: Options) -> Options:
         """Return the options for an attempt with this effort.  It looks for no counterexample."""
+        if self.portfolio == "first" and ("z3" not in options.solvers or options.encodings is not None):
+            return Effort("", min(self.factor, 1.0)).apply(options)  # the user may have excluded those passes
         return replace(
             options,
             portfolio=self.portfolio or options.portfolio,

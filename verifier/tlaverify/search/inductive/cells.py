@@ -13,13 +13,14 @@ from typing import Final, TypeAlias
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
+from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS
 from tlaverify.search.graph.facts.helpers import Helpers, unexpanded
 from tlaverify.search.graph.facts.library_facts import triggered_facts
-from tlaverify.search.inductive.checker import CellChecker, CellEffort, ElaboratedProof
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import WHOLE, CellKey, CellPlan, columns_of, plan_of
+from tlaverify.search.inductive.table_proof import EFFORTS, LONGER_FIRST_PASSES, ElaboratedProof, TableProof
 from tlaverify.search.infer.problem.counting import counted_sets, without_counting
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.choose_facts import is_about_sizes, other_facts, with_first_facts
@@ -36,7 +37,7 @@ _MAX_PROOF_SEARCHES: Final = 4
 @dataclass(frozen=True, slots=True)
 class _Attempt:
     plan: CellPlan
-    effort: CellEffort = CellEffort.FIRST_PASSES
+    effort: Effort = FIRST_PASSES
 
 
 _Attempts: TypeAlias = Iterator[_Attempt]
@@ -66,11 +67,11 @@ class CellSolver:
         self,
         problem: Problem,
         candidate: CandidateInvariant,
-        checker: CellChecker,
+        proof: TableProof,
         search: CounterexampleSearch,
         types: Callable[[], Sequence[Term]],
     ) -> None:
-        self._problem, self._candidate, self._checker = problem, candidate, checker
+        self._problem, self._candidate, self._proof = problem, candidate, proof
         self._search, self._types = search, types
         self._conjuncts: Final = {c.name: c for c in candidate.conjuncts}
         self._columns: Final = columns_of(problem.system)
@@ -94,7 +95,7 @@ class CellSolver:
             if not (is_selective := self._conjuncts_mislead()):
                 self._prove_from_all_conjuncts()
         else:
-            self._checker.drop_unproved_conjectures(self.plans)
+            self._proof.drop_unproved_conjectures(self.plans)
         self._rounds({key: self._quick_attempts(key) for key in self._open()})
         if is_selective:
             self._prove_from_all_conjuncts()
@@ -150,12 +151,12 @@ class CellSolver:
         plan = CellPlan(every, StepPlan((), optional=bool(self._problem.from_model)))
         keys = [CellKey(WHOLE, column) for column in range(len(self._columns))]
         todo = [key for key in keys if key.column not in skipped]
-        self._checker.drop_unproved_conjectures(dict.fromkeys(keys, plan))
+        self._proof.drop_unproved_conjectures(dict.fromkeys(keys, plan))
         variants = [*dict.fromkeys((plan, *self._without_helpers(plan)))]
 
         @cache
         def elaborate(variant: CellPlan) -> ElaboratedProof:
-            return self._checker.elaborate(dict.fromkeys(keys, variant))
+            return self._proof.elaborate(dict.fromkeys(keys, variant))
 
         # What one action needs, others often need too.  So the batches grow, and the last success goes first.
         size = _FIRST_COLUMNS
@@ -170,7 +171,7 @@ class CellSolver:
 
     def _try_columns(self, proof: ElaboratedProof, keys: list[CellKey], plan: CellPlan) -> list[CellKey]:
         """Record the columns that the plan proves, and return the others."""
-        for key, reason in self._checker.check(proof, keys, CellEffort.FIRST_PASSES):
+        for key, reason in self._proof.check(proof, keys, FIRST_PASSES):
             if not reason:
                 self.whole[key] = plan
                 for cell in (CellKey(name, key.column) for name in self._conjuncts):
@@ -195,8 +196,8 @@ class CellSolver:
         plain = replace(own, premises=self._premises(key, tuple(self._conjuncts)))
         yield from map(_Attempt, (plain, *self._without_helpers(plain)))
         yield from map(_Attempt, self._with_library_facts(key, plain))
-        yield _Attempt(plain, CellEffort.LONGER_FIRST_PASSES)
-        yield _Attempt(plain, CellEffort.BRIEF)
+        yield _Attempt(plain, LONGER_FIRST_PASSES)
+        yield _Attempt(plain, ALL_PASSES_BRIEFLY)
         if self._has_large_helpers:
             yield _Attempt(replace(plain, step=replace(plain.step, helpers=Helpers.EXPANDED)))
 
@@ -210,7 +211,7 @@ class CellSolver:
             yield _Attempt(plan)
             if any(counted_sets(self._conjuncts[key.conjunct].formula, self._problem.system.definitions)):
                 for facts in (("AtMostOneElement",), FIRST_FACTS):
-                    yield _Attempt(replace(plan, step=replace(step, facts=facts)), CellEffort.BRIEF)
+                    yield _Attempt(replace(plan, step=replace(step, facts=facts)), ALL_PASSES_BRIEFLY)
 
     def _open(self) -> list[CellKey]:
         settled = {*self.proved, *self.refuted, *self._lack_types}
@@ -225,27 +226,27 @@ class CellSolver:
             if key not in self.proved and (attempt := next(own, None)) is not None
         }:
             self.plans.update({key: attempt.plan for key, attempt in attempts.items()})
-            proof = self._checker.elaborate(self.proof_plans)
-            for effort in CellEffort:
+            proof = self._proof.elaborate(self.proof_plans)
+            for effort in EFFORTS:
                 keys = [key for key, attempt in attempts.items() if attempt.effort is effort]
-                for key, reason in self._checker.check(proof, keys, effort) if keys else ():
+                for key, reason in self._proof.check(proof, keys, effort) if keys else ():
                     if reason:
                         self.reasons[key] = reason
                     else:
                         self.proved.add(key)
-                        self.plans[key] = replace(self.plans[key], hard=effort is not CellEffort.FIRST_PASSES)
+                        self.plans[key] = replace(self.plans[key], hard=effort is not FIRST_PASSES)
 
     def _quick_attempts(self, key: CellKey) -> _Attempts:
         """Brief attempts, between searches for counterexamples that add the missing premises."""
         optional, premises = bool(self._problem.from_model), self.plans[key].premises
-        yield _Attempt(self.plans[key], CellEffort.BRIEF if self.plans[key].hard else CellEffort.FIRST_PASSES)
+        yield _Attempt(self.plans[key], ALL_PASSES_BRIEFLY if self.plans[key].hard else FIRST_PASSES)
         for scopes in (Scopes.SMALLEST, Scopes.LARGER):
             if self._refutes(key, self._search.refine(key, premises, scopes, self._types())):
                 return
             premises = self.plans[key].premises
             yield _Attempt(self._plan(key, premises))
             yield _Attempt(self._plan(key, premises, optional))
-            yield _Attempt(self._plan(key, premises, optional), CellEffort.BRIEF)
+            yield _Attempt(self._plan(key, premises, optional), ALL_PASSES_BRIEFLY)
             if self._types() and self._fails_without_types(key, premises):
                 return
         yield from map(_Attempt, self._other_citations(key, self._plan(key, premises, optional)))
@@ -258,19 +259,19 @@ class CellSolver:
         plan, every = self.plans[key], self._premises(key, tuple(self._conjuncts))
         if self._refutes(key, self._search.refine(key, every, Scopes.ALL), keep=False):
             return
-        yield _Attempt(plan, CellEffort.FULL)
-        yield _Attempt(replace(plan, expanded=bool(self._checker.families)), CellEffort.FULL)
-        yield _Attempt(self._plan(key, every, plan.step.optional), CellEffort.FULL)
+        yield _Attempt(plan, ALL_PASSES)
+        yield _Attempt(replace(plan, expanded=bool(self._proof.families)), ALL_PASSES)
+        yield _Attempt(self._plan(key, every, plan.step.optional), ALL_PASSES)
         self.plans[key] = plan
 
     def _searched_attempts(self, key: CellKey) -> _Attempts:
         """A proof from the search of ``verify prove``, unless it cites a cell that is still open."""
-        checker, plan = self._checker, self.plans[key]
-        if (draft := checker.search_proof(checker.elaborate(self.proof_plans), key)) is not None:
+        whole, plan = self._proof, self.plans[key]
+        if (draft := whole.search_proof(whole.elaborate(self.proof_plans), key)) is not None:
             searched = replace(plan, searched=draft)
-            proof = checker.elaborate({**self.proof_plans, key: searched})
-            if not checker.rests_on_open_cell(proof, key, self._open()):
-                yield _Attempt(searched, CellEffort.FULL)
+            proof = whole.elaborate({**self.proof_plans, key: searched})
+            if not whole.rests_on_open_cell(proof, key, self._open()):
+                yield _Attempt(searched, ALL_PASSES)
                 self.plans[key] = plan
 
     def _fails_without_types(self, key: CellKey, premises: Sequence[str]) -> bool:
@@ -278,7 +279,7 @@ class CellSolver:
         if self._refutes(key, self._search.refine(key, premises, Scopes.SMALLEST), keep=False):
             return True
         typed = self._search.obligation(key, premises, self._types())
-        ((_, result),) = self._checker.results([typed], CellEffort.FIRST_PASSES)
+        ((_, result),) = self._proof.results([typed], FIRST_PASSES)
         if result.proved:
             self._lack_types.add(key)
             self.reasons[key] = "the solvers prove this step only if they may assume the type invariant"
@@ -317,7 +318,7 @@ class CellSolver:
 
     def _other_citations(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:
         """The plan with other definitions and theorems. A needless citation can mislead a solver."""
-        families = self._checker.families
+        families = self._proof.families
         yield replace(plan, opaque=True)
         for choice in range(max(map(len, families.values())) + 1) if families else ():
             yield replace(plan, step=replace(plan.step, quorum_fact=choice))

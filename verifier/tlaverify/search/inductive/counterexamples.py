@@ -35,8 +35,8 @@ from tlaverify.models.evaluate.values import Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
+from tlaverify.search.engine.checker import Checker
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
-from tlaverify.search.inductive.memory import Memory
 from tlaverify.search.inductive.proof import CellKey, columns_of
 from tlaverify.solvers.incremental import Open
 from tlaverify.solvers.minimal import minimal
@@ -73,18 +73,18 @@ class CounterexampleSearch:
     """Searches for counterexamples in the cells of one table.
 
     where      opens the contexts of Z3.
-    on_search  is called before each search that the memory cannot answer.
+    on_search  is called before each search that has not failed before.
     """
 
     def __init__(
         self,
         system: TransitionSystem,
         candidate: CandidateInvariant,
-        memory: Memory,
+        checker: Checker,
         where: Open,
         on_search: Callable[[], None],
     ) -> None:
-        self._system, self._memory, self._where, self._on_search = system, memory, where, on_search
+        self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = columns_of(system)
 
@@ -140,17 +140,15 @@ class CounterexampleSearch:
         self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
     ) -> Counterexample | None:
         obligation = self.obligation(key, premises, given)
-        if self._memory.failure(scopes.value, obligation):
-            return None
-        self._on_search()
-        if scopes is Scopes.ALL:
-            found = find_counterexample(obligation, SCOPES, where=self._where)
-        else:
+
+        def search() -> Counterexample | None:
+            self._on_search()
+            if scopes is Scopes.ALL:
+                return find_counterexample(obligation, SCOPES, where=self._where)
             bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
-            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
-        if found is None:
-            self._memory.add_failure(scopes.value, obligation, "no counterexample")
-        return found
+            return find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
+
+        return self._checker.search_unless_failed(scopes.value, obligation, search)
 
     def obligation(self, key: CellKey, premises: Iterable[str], given: Sequence[Term] = ()) -> Obligation:
         """The statement of a cell, with all assumptions and with all definitions expanded."""

@@ -10,11 +10,13 @@ from functools import cached_property
 from pathlib import Path
 from typing import Final, TypeVar
 
+from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level, Term, builtin
+from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
@@ -31,15 +33,16 @@ from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.subject import Question, Subject, read_subject, state_predicates
+from tlaverify.search.engine.checker import Checker
+from tlaverify.search.engine.effort import ALL_PASSES
 from tlaverify.search.inductive.cells import CellSolver
-from tlaverify.search.inductive.checker import CellChecker, CellEffort, reason_of
 from tlaverify.search.inductive.conjuncts import split_candidate
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch
 from tlaverify.search.inductive.in_model import check_in_model
 from tlaverify.search.inductive.lemmas import is_keyword, require_new_names, split_lemma
-from tlaverify.search.inductive.memory import Memory
 from tlaverify.search.inductive.proof import CellKey, CellProofBuilder, columns_of
 from tlaverify.search.inductive.reachable import doubtful_conjuncts, find_violations
+from tlaverify.search.inductive.stored_plans import load_plans, save_plans
 from tlaverify.search.inductive.table import (
     NOT_REACHED,
     UNREADABLE,
@@ -50,6 +53,7 @@ from tlaverify.search.inductive.table import (
     LiveCells,
     ModelOutcome,
 )
+from tlaverify.search.inductive.table_proof import TableProof, reason_of
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
@@ -58,7 +62,7 @@ from tlaverify.search.infer.problem.types import Typing, find_typing, typing_of
 from tlaverify.search.infer.question import typed
 from tlaverify.search.infer.samples.sample import Sample
 from tlaverify.solvers.schedule.cache import DISAGREES
-from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.result import Result
 
 T = TypeVar("T")
 
@@ -84,7 +88,7 @@ class InductiveOptions:
     roots: tuple[Path, ...] = ()
     max_states: int | None = None
     proof_file: Path | None = None
-    cache: ModuleCache | None = None
+    cache: Caches | None = None
     status: Callable[[str], None] = lambda _: None
     on_cells: Callable[[LiveCells], None] = lambda _: None
 
@@ -185,21 +189,29 @@ class _Run:
         typing = typing_of(self._system, candidate.formula, "") or _NO_TYPES
         self._problem = Problem(self._system, candidate.formula, "", typing, additions)
         self._columns = columns_of(self._system)
-        self._memory = Memory(options.cache, question.file, self._search.checker.path)
+        self._checker = Checker(prover, options.cache.outcomes if options.cache else None, self._on_result)
+        self._disagreements: list[Result] = []
+        """The results for which ``--recheck`` has contradicted the cache."""
         self._asked = 0
         self._violated: dict[str, CheckAnswer] = {}
         self._untyped = [v for v in self._system.variables if v not in typing.types]
         families = self._conjectures()
-        self._checker = CellChecker(
-            self._problem, candidate, families, self._search.checker, self._memory, on_ask=self._on_ask
+        path, roots = self._search.checker.path, self._search.checker.roots
+        self._proof = TableProof(
+            self._problem,
+            candidate,
+            families,
+            self._checker,
+            name=path.stem,
+            read=lambda text: workspace.change(path, text, roots),
         )
         counterexamples = CounterexampleSearch(
-            self._system, candidate, self._memory, prover.pool.open_context, self._on_ask
+            self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
         self._solver = CellSolver(
             self._problem,
             candidate,
-            self._checker,
+            self._proof,
             counterexamples,
             lambda: [self._types.formula] if self._types else [],
         )
@@ -207,12 +219,13 @@ class _Run:
     def table(self) -> InductionTable:
         solver, names = self._solver, [column.name for column in self._columns]
         proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
+        cache, file = self._options.cache, self._question.file
         in_model, assumed, states = ModelOutcome(), None, self._options.max_states
         try:
             unmet = self._search_unless_failed(
                 "contradiction", lambda: require_consistent(self._problem, self._prover)
             )
-            solver.solve(self._memory.plans(names))
+            solver.solve(load_plans(cache.modules, file, names) if cache else {})
             if len(solver.proved) < len(solver.plans):
                 self._explore()
             else:
@@ -229,7 +242,8 @@ class _Run:
             proof, interrupted = None, True
         warnings += in_model.warnings
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
-        self._memory.save(solver.plans, names)
+        if cache is not None:
+            save_plans(cache.modules, file, names, solver.plans)
         builder = CellProofBuilder(self._problem, self._candidate, solver.plans, {}, "")
         used = any(solver.plans[key].step.optional for key in solver.proved) or bool(solver.refuted)
         assumptions = self._problem.assumptions(() if used else self._problem.from_model)
@@ -254,6 +268,11 @@ class _Run:
             in_model=in_model,
             left_out=tuple(_left_out(self._question, self._subject)),
         )
+
+    def _on_result(self, result: Result) -> None:
+        if any(attempt.cause is Cause.DISAGREES for attempt in result.attempts):
+            self._disagreements.append(result)
+        self._on_ask()
 
     def _on_ask(self) -> None:
         self._asked += 1
@@ -302,11 +321,7 @@ class _Run:
         """Run ``search``, unless the cache records that it failed for this specification and these types."""
         system, types = self._system, self._problem.typing.formula
         key = implication(system, builtin("/\\", system.init, system.next), types)
-        if self._memory.failure(name, key):
-            return None
-        if not (found := search()):
-            self._memory.add_failure(name, key, "nothing found")
-        return found
+        return self._checker.search_unless_failed(name, key, search)
 
     def _explore(self) -> None:
         solver, premises = self._solver, dict[str, frozenset[str] | None]()
@@ -330,15 +345,15 @@ class _Run:
 
     def _certified(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
         """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
-        proof = self._checker.elaborate(self._solver.proof_plans)
+        proof = self._proof.elaborate(self._solver.proof_plans)
         obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
-        found = dict(self._checker.results(obligations, CellEffort.FULL))
+        found = dict(self._proof.results(obligations, ALL_PASSES))
         results = [found[number] for number in range(len(obligations))]
         assumed = tuple(formula for _, formula in self._problem.assumptions(proof.builder.plan.left_out))
         claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in proof.snapshot.diagnostics),
-            *(f"{r.id}: {DISAGREES}" for r in self._checker.disagreements),
+            *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
             *(f"{r.step} is not proved: {reason_of(r)}" for r in results if not r.proved),
             self._search.objection(claim, assumed, proof.snapshot, results) or "",
         )

@@ -306,6 +306,16 @@ class TrialCache:
             entry = [options.budget, verdict, pack_attempts(result.attempts), result.work]
             self._cache.put_document(key, json.dumps([*self._entries(key), entry]))
 
+    def has_failed(self, search: str, obligation: Obligation, options: Options) -> bool:
+        """Whether ``keep_failure`` was called with the same arguments."""
+        key = self._key(obligation, options)
+        return bool(key and self._cache.get_document(f"{key} {search} {options.budget}"))
+
+    def keep_failure(self, search: str, obligation: Obligation, options: Options) -> None:
+        """Store that the named search, such as one for a counterexample, has found nothing."""
+        if key := self._key(obligation, options):
+            self._cache.put_document(f"{key} {search} {options.budget}", "failed")
+
     def _entries(self, key: str) -> list[Any]:
         try:
             return list(json.loads(self._cache.get_document(key) or "[]")) if key else []

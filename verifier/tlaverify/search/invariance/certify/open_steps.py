@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session import prove
+from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.obligations.generate import proof_contexts
 from tlaverify.search.invariance.certify.check import Checked
 
@@ -16,15 +18,22 @@ _THEOREM_LIMITS: Final = 60.0, 4
 
 def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
     """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt."""
+    return prove_open_steps(checked.module, [result.step for result in checked.unproved], prover)
+
+
+def prove_open_steps(
+    proof_module: Snapshot, steps: Sequence[str], prover: prove.Prover
+) -> dict[str, Draft] | None:
+    """Like ``complete_proof``, for the steps with these ids."""
     # Few runs get here, so the others do not pay for these imports.
     from tlaverify.search.proof_search.open_step import prove_step
     from tlaverify.search.proof_search.prover import BudgetedProver
 
-    program = checked.module.program
+    program = proof_module.program
     assert program is not None
     theorems = {t.id: t for t in proof_contexts(program.main)}
     proofs: dict[str, Draft] = {}
-    for step in dict.fromkeys(r.step for r in reversed(checked.unproved)):
+    for step in dict.fromkeys(reversed(steps)):
         module, name, *_ = step.split("!")
         theorem = theorems[f"{module}!{name}"]
         seconds, depth = _THEOREM_LIMITS if step == [*theorems][-1] else _STEP_LIMITS
