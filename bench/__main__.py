@@ -30,6 +30,7 @@ SCRIPTS: Final = {
         "infer_models": "run verify infer on one invariant of each model in a folder",
         "infer_survey": "count the invariants that verify infer settles in whole models",
         "infer_properties": "count the PROPERTYs of tlaplus/Examples that verify infer proves",
+        "ablate": "record what each stage of verify infer contributes, or switch one off",
         "infer_orders": "run verify infer on specifications with shuffled declarations",
         "portable": "generate proofs, and count what SANY and tlapm accept",
         "repair_drill": "edit specifications at random, and repair their proofs",

@@ -93,6 +93,14 @@ def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
     return checked
 
 
+def check_briefly(plan: ProofPlan, checker: ProofChecker, effort: float = QUICK) -> Checked:
+    """Like ``check_with_repairs``, but it stops at the first failure.  Raises KeyboardInterrupt."""
+    checked = check_with_repairs(plan, replace(checker, effort=effort, brief=True))
+    if checked.interrupted:
+        raise KeyboardInterrupt
+    return checked
+
+
 def with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
     """Choose facts about finite sets by quick queries. Unhelpful facts would use up the full budget."""
     if not is_about_sizes(plan):

@@ -1,16 +1,7 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-    as_consequence        the property follows from proved ones; tried again whenever more is proved
-    without_lemmas        the property with its types, or with other invariants' lemmas
-    with_mined_lemmas     shapes and lemmas from random walks; early or late, depending on the types (ADR 055)
-    with_fewer_types      the property without the types that are not inductive
-    by_enumeration        the disjunction of all states, if there are few
-    quorum-sequences      clauses from unsat cores, about indices and quorums; skipped if either is absent
-    with_own_predicates   the module's predicates, selected by SAT
-    general               the cheapest clauses by set cover, then longer ones, then unsat cores
-    with_hints            the hints, or the module's predicates, selected by the prover
-    with_other_types      conditional types, and weaker types
-    short-clauses         clauses of three atoms, on long random walks (ADR 029)
+``STAGES`` lists them.  Before each, ``as_consequence`` tries to derive the property from what other goals
+have proved meanwhile.
 
 The searches of a model share a ``SharedState``.  Each strategy first runs on the system without its unread
 variables, but proofs and traces are always about the whole system.
@@ -20,9 +11,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
@@ -41,6 +32,7 @@ from tlaverify.search.invariance.stages.mined import (
     with_mined_lemmas,
     with_mined_lemmas_first,
 )
+from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
@@ -48,7 +40,6 @@ from tlaverify.search.invariance.stages.without_search import (
     as_consequence,
     by_enumeration,
     with_fewer_types,
-    with_hints,
     with_other_types,
     with_own_predicates,
     without_circuit,
@@ -59,19 +50,28 @@ _UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
 """The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
 
-Stage: TypeAlias = Callable[[InferenceRun], Inference | None]
-"""Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
 
-_begin_quorums: Final = partial(take_turn, name="quorum-sequences", first=True)
+@dataclass(frozen=True, slots=True)
+class Stage:
+    """``attempt`` returns None if the next stage is needed.  It raises Violated and KeyboardInterrupt.
+
+    for_invariants, for_steps  whether it applies to problems without and with step goals.
+    """
+
+    name: str
+    attempt: Callable[[InferenceRun], Inference | None]
+    for_invariants: bool = True
+    for_steps: bool = True
+
+    def applies(self, problem: Problem) -> bool:
+        return self.for_steps if problem.steps else self.for_invariants
+
+
 _begin_general: Final = partial(take_turn, name="general", first=True)
-_LONG_SEARCHES: Final = (
-    partial(take_turn, name="short-clauses"),
-    partial(take_turn, name="quorum-sequences"),
-    partial(take_turn, name="general"),
-)
 
 
 def _learn_or_mine(run: InferenceRun) -> Inference | None:
+    """Start the general learner, and let mining go first if it is slow."""
     counted = seconds_spent()
 
     def is_late() -> bool:
@@ -88,38 +88,30 @@ def _learn_or_mine(run: InferenceRun) -> Inference | None:
     return found
 
 
-STAGES: Final[tuple[Stage, ...]] = (
-    without_lemmas,
-    with_constants_from_numerals,
-    with_mined_lemmas_first,
-    with_fewer_types,
-    by_enumeration,
-    _begin_quorums,
-    with_own_predicates,
-    _learn_or_mine,
-    with_hints,
-    with_other_types,
-    with_mined_lemmas,
-    with_larger_constants,
-    without_circuit,
-    with_mined_lemmas,  # again, if other goals have new lemmas
-    *_LONG_SEARCHES,
+STAGES: Final = (
+    Stage("no-lemmas", without_lemmas),
+    Stage("constants-from-numerals", with_constants_from_numerals, for_steps=False),
+    Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
+    Stage("fewer-types", with_fewer_types),
+    Stage("enumeration", by_enumeration, for_steps=False),
+    Stage("no-types", without_types, for_invariants=False),
+    Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
+    Stage("own-predicates", with_own_predicates),
+    Stage("general", _learn_or_mine, for_steps=False),
+    Stage("general", _begin_general, for_invariants=False),
+    Stage("proved-lemmas", with_proved_lemmas, for_invariants=False),
+    Stage("proposed-lemmas", with_proposed_lemmas),
+    Stage("other-types", with_other_types),
+    Stage("late-mining", with_mined_lemmas, for_steps=False),
+    Stage("larger-constants", with_larger_constants, for_steps=False),
+    Stage("own-predicates-by-prover", without_circuit),
+    Stage("late-mining", with_mined_lemmas, for_steps=False),  # again, if other goals have new lemmas
+    Stage("enumeration", by_enumeration, for_invariants=False),  # late: a step goal is slow for each state
+    Stage("short-clauses", partial(take_turn, name="short-clauses")),  # ADR 029
+    Stage("long-quorum-sequences", partial(take_turn, name="quorum-sequences")),
+    Stage("long-general", partial(take_turn, name="general")),
 )
-_STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
-    without_lemmas,
-    with_fewer_types,
-    without_types,
-    _begin_quorums,
-    with_own_predicates,
-    _begin_general,
-    with_proved_lemmas,
-    with_hints,
-    with_other_types,
-    without_circuit,
-    by_enumeration,
-    *_LONG_SEARCHES,
-)
-"""Proving a step goal for each enumerated state is slow, so lemmas come first."""
+"""``python -m bench ablate`` measures the stages by their names."""
 
 
 def infer(
@@ -146,11 +138,8 @@ def infer(
     run = InferenceRun(
         problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared or SharedState()
     )
-    result: Inference | None = None
     try:
-        for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):
-            if (result := as_consequence(run) or stage(run)) is not None:
-                break
+        result = _run_stages(run)
     except Violated as violated:
         return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
     except KeyboardInterrupt:
@@ -160,11 +149,17 @@ def infer(
         return replace(found, spent=budget) if isinstance(found, Inconclusive) else found
     if isinstance(result, Synthesised) and not result.checked.unproved:
         run.shared.add(result)
-    assert result is not None
     if possibly_inconsistent and isinstance(result, Synthesised) and not result.checked.unproved:
         hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
         return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
     return result
+
+
+def _run_stages(run: InferenceRun) -> Inference:
+    for stage in STAGES:
+        if stage.applies(run.problem) and (result := as_consequence(run) or stage.attempt(run)):
+            return result
+    return as_consequence(run) or _give_up(run)
 
 
 def _give_up(run: InferenceRun) -> Inference:

@@ -9,17 +9,16 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Term, disjunction
+from tlaverify.kernel.term import disjunction
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.learn.proof_graph import Proposal, has_cti
+from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.learn.written import lemma_of, true_definitions
+from tlaverify.search.infer.learn.written import true_definitions
 from tlaverify.search.infer.premises.conditional_types import conditional_types
 from tlaverify.search.infer.premises.extrema import extremum_corollaries
 from tlaverify.search.infer.premises.kept_types import with_inductive
@@ -27,32 +26,29 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.invariance.certify.check import (
-    MAX_OPEN_STEPS,
-    QUICK,
-    Checked,
-    ProofChecker,
-    is_cut_short,
-)
+from tlaverify.search.invariance.certify.check import Checked
 from tlaverify.search.invariance.certify.choose_facts import with_first_facts
 from tlaverify.search.invariance.certify.few_states import few_states
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, goal_of
 from tlaverify.search.invariance.certify.repairs import (
     FailedProof,
+    check_briefly,
     check_first_pass,
     check_with_repairs,
     weaker_types,
 )
 from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open
+from tlaverify.search.invariance.stages.sources import houdini_by_prover
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
 
 _PLAIN_EFFORT: Final = 0.1
+"""The share of the prover's budget for a proof without lemmas.  It is small, because most of them fail."""
 _STATES_EFFORT: Final = 0.9
+"""The steps of an enumeration are true, so they get nearly all.  Only 1 would search for counterexamples."""
 _WRITTEN_EFFORT: Final = 0.25
-_HINTS_EFFORT: Final = 0.9
-"""Shares of the prover's budget: for a proof without lemmas, by enumeration, with predicates, with hints."""
+"""Many predicates of a module are not inductive, and each failure uses up this share."""
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
@@ -200,9 +196,7 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesis
     weaker = (
         () if checked.is_hopeless(checked.results) else weaker_types(FailedProof(plan, checked, run.checker))
     )
-    for attempt in chain(
-        [checked], (_check_briefly(replace(plan, invariant=i), run.checker) for i in weaker)
-    ):
+    for attempt in chain([checked], (check_briefly(replace(plan, invariant=i), run.checker) for i in weaker)):
         if not attempt.unproved:
             return Synthesised(drop_unused_assumptions(attempt, run.checker))
     return None
@@ -222,14 +216,7 @@ def _first_pass(run: InferenceRun, problem: Problem | None = None) -> Checked:
 def _check_plainly(run: InferenceRun, problem: Problem) -> Checked:
     checked = _first_pass(run, problem)
     if checked.unproved and (checked.loses_types or not _has_cti(run, None, problem)):
-        return _check_briefly(run.plan(problem), run.checker)
-    return checked
-
-
-def _check_briefly(plan: ProofPlan, checker: ProofChecker, effort: float = QUICK) -> Checked:
-    checked = check_with_repairs(plan, replace(checker, effort=effort, brief=True))
-    if checked.interrupted:
-        raise KeyboardInterrupt
+        return check_briefly(run.plan(problem), run.checker)
     return checked
 
 
@@ -300,48 +287,4 @@ def without_circuit(run: InferenceRun) -> Synthesised | None:
     if run.unsearched is None:
         return None
     pause(Cost.FALLBACK)
-    return _houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT)
-
-
-def with_hints(run: InferenceRun) -> Synthesised | None:
-    """Let the prover select among the hints. Circuits cannot express all of them, and may misjudge others."""
-    if not (hints := run.problem.additions.hints):
-        return None
-    pause(Cost.PROOF)
-    return _houdini_by_prover(run, run.problem, hints, _HINTS_EFFORT)
-
-
-def _houdini_by_prover(
-    run: InferenceRun, problem: Problem, predicates: Sequence[Term], effort: float
-) -> Synthesised | None:
-    """Drop the predicates whose steps fail. If only a few long queries failed, give them the full budget."""
-    attempts: list[tuple[list[Lemma], Checked]] = []
-    checker = run.checker
-
-    def failing(lemmas: list[Lemma]) -> list[Lemma]:
-        invariant = run.plan(problem, Proposal(tuple(lemmas), {})).invariant
-        invariant = invariant.with_all_premises(c.name for c in invariant.conjuncts)
-        plan = ProofPlan(problem, invariant, implied=not attempts or attempts[-1][1].plan.implied)
-        if plan.implied:
-            first = check_first_pass(plan, replace(checker, effort=effort))
-            plan = replace(
-                plan, implied=all(k.conjunct != invariant.goal.name for k in first.steps(first.failed))
-            )
-        attempts.append((list(lemmas), checked := _check_briefly(plan, checker, effort)))
-        names = {key.conjunct for key in checked.steps(checked.failed)}
-        lost = [x for x, c in zip(lemmas, invariant.lemmas, strict=True) if c.name in names]
-        return lemmas if checked.unproved and not 0 < len(lost) == len(names) else lost
-
-    def result(lemmas: Sequence[Lemma], checked: Checked) -> Synthesised:
-        checked = drop_unused_assumptions(checked, checker)
-        return Synthesised(checked, dict(zip(lemmas, checked.plan.invariant.lemmas, strict=True)))
-
-    if houdini((lemma_of(p, i) for i, p in enumerate(predicates)), failing):
-        return result(*attempts[-1])
-    for lemmas, checked in attempts:
-        if 0 < len(checked.unproved) <= MAX_OPEN_STEPS and all(map(is_cut_short, checked.unproved)):
-            pause(Cost.FULL_PROOF)
-            run.on_stage("proving it for constants of every size")
-            found = complete(run, result(lemmas, checker.check(checked.plan)))
-            return found if isinstance(found, Synthesised) and not is_open(found) else None
-    return None
+    return houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT)

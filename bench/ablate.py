@@ -1,0 +1,106 @@
+"""``python -m bench ablate [--without PART] LOG ARGUMENT...``: what each part of the search contributes.
+
+It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage or a step repair, and
+for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
+whether the part succeeded.  Run a model once, and then again without each part that succeeded.
+
+A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or a function in ``STEP_REPAIRS``.
+A stage that is switched off may still be called by another one.  ``ablation.md`` has the results.
+"""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path
+from unittest.mock import patch
+
+from tlaverify.frontends.cli import start
+from tlaverify.search.engine.turns import seconds_spent
+from tlaverify.search.infer.grammar.grammar import Grammar
+from tlaverify.search.infer.grammar.sources import SOURCES
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.samples.instances import Violated
+from tlaverify.search.invariance import stages
+from tlaverify.search.invariance.certify import repairs
+from tlaverify.search.invariance.certify.check import Checked, ProofChecker
+from tlaverify.search.invariance.outcome import Inference, Synthesised, is_open
+from tlaverify.search.invariance.stages.state import InferenceRun
+
+
+@dataclass
+class Recorder:
+    """``origins`` has the source of each atom, apart from the relations between constants."""
+
+    log: Path
+    origins: dict[Atom, str] = field(default_factory=dict)
+
+    def write(self, part: str, goal: str, seconds: float, succeeded: bool) -> None:
+        with self.log.open("a", encoding="utf-8") as file:
+            print(part, goal, f"{seconds:.2f}", succeeded, sep="\t", file=file)
+
+    def run_stage(self, stage: stages.Stage, run: InferenceRun) -> Inference | None:
+        began, succeeded = seconds_spent(), False
+        try:
+            result = stage.attempt(run)
+            succeeded = result is not None and not is_open(result)
+        except Violated:
+            succeeded = True
+            raise
+        finally:
+            self.write(stage.name, run.problem.name, seconds_spent() - began, succeeded)
+        if succeeded and isinstance(result, Synthesised):
+            atoms = {literal.atom for lemma in result.lemmas for literal in lemma.literals}
+            for source in sorted({self.origins[atom] for atom in atoms & self.origins.keys()}):
+                self.write(f"atoms:{source}", run.problem.name, 0.0, True)
+        return result
+
+    def run_repair(self, repair: repairs.StepRepair, before: Checked, checker: ProofChecker) -> Checked:
+        began = seconds_spent()
+        after = repair(before, checker)
+        succeeded = len(after.unproved) < len(before.unproved)
+        self.write(repair.__name__, before.plan.problem.name, seconds_spent() - began, succeeded)
+        return after
+
+    def watch_atoms(self, admit: Callable[[Grammar, str, int], int]) -> Callable[[Grammar, str, int], int]:
+        def admit_and_record(grammar: Grammar, source: str, tier: int) -> int:
+            known = len(grammar.table.atoms)
+            added = admit(grammar, source, tier)
+            self.origins.update(dict.fromkeys(grammar.table.atoms[known:], source))
+            return added
+
+        return admit_and_record
+
+
+def main() -> None:
+    parts = [*(stage.name for stage in stages.STAGES), *(repair.__name__ for repair in repairs.STEP_REPAIRS)]
+    parts += (f"atoms:{name}" for name in SOURCES)
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
+    parser.add_argument("log", type=Path)
+    parser.add_argument("arguments", nargs=argparse.REMAINDER)
+    flags = parser.parse_args()
+    recorder = Recorder(flags.log)
+    kept_stages = [
+        replace(s, attempt=partial(recorder.run_stage, s))
+        for s in stages.STAGES
+        if s.name not in flags.without
+    ]
+    kept_repairs = [
+        partial(recorder.run_repair, r) for r in repairs.STEP_REPAIRS if r.__name__ not in flags.without
+    ]
+    with (
+        patch.object(stages, "STAGES", kept_stages),
+        patch.object(repairs, "STEP_REPAIRS", kept_repairs),
+        patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
+        patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),
+        patch.object(sys, "argv", ["verify", "infer", *flags.arguments]),
+    ):
+        start.main()
+
+
+if __name__ == "__main__":
+    main()
