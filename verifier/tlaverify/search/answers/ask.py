@@ -112,7 +112,7 @@ class InvariantSearch:
 
     def system(self) -> TransitionSystem:
         """The transition system with the assumptions of the command line."""
-        return self._opened(())[0]
+        return self._open_system(())[0]
 
     def assuming(self) -> tuple[TransitionSystem, Additions]:
         """The transition system with the assumptions of the command line and of the TLC model.
@@ -120,9 +120,9 @@ class InvariantSearch:
         The model suggests none if no state can be explored.  Its exploration reports why.
         """
         try:
-            return self._opened(self.assumptions)
+            return self._open_system(self.assumptions)
         except NotExplored:
-            return self._opened(())
+            return self._open_system(())
 
     def attempt(
         self,
@@ -143,7 +143,7 @@ class InvariantSearch:
         """
 
         def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
-            attempt = self._certified(formula, replace(problem, title=name), outcome)
+            attempt = self._certify(formula, replace(problem, title=name), outcome)
             if self.partial and is_open(outcome):
                 return replace(attempt, partial=partial_proof(outcome, self.checker))
             return attempt
@@ -169,7 +169,7 @@ class InvariantSearch:
         unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
         return [possibly_vacuous(None, unmet)] if unmet else []
 
-    def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
+    def _certify(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
         """Turn the outcome into a ProofAttempt."""
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
@@ -254,7 +254,7 @@ class InvariantSearch:
         if self.with_switches and is_large(system):
             # A goal that needs a switch would start anew, and share no lemma.  The others' proofs drop it.
             stated += tuple(f for f in switches(system) if f not in system.assumed)
-        system, additions = self._opened(stated)
+        system, additions = self._open_system(stated)
         assert isinstance(system, SystemWithExamples)
         self._typing = typed(system, self.question.typing, additions, partial=True)
         problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
@@ -263,9 +263,9 @@ class InvariantSearch:
 
     def problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
-        system, additions = self._opened(from_model)
+        system, additions = self._open_system(from_model)
         if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
-            system, additions = self._opened(from_model, (goal.term,))
+            system, additions = self._open_system(from_model, (goal.term,))
         if self._typing is None:  # all properties share it
             self._typing = typed(system, self.question.typing, additions, partial=True)
         goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
@@ -282,7 +282,7 @@ class InvariantSearch:
         states = self.explored()
         return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
 
-    def _opened(
+    def _open_system(
         self, from_model: tuple[Term, ...], using: tuple[Term, ...] = ()
     ) -> tuple[TransitionSystem, Additions]:
         """The system with the additions of the command line and these assumptions from the TLC model.

@@ -74,7 +74,11 @@ class PropertySearch:
     def by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
         """Like ``attempt``, but without the strategies of ``verify prove``, and with further assumptions."""
         try:
-            return self._explained() if self.finding.status is Status.VIOLATED else self._searched(assumed)
+            return (
+                self._explain_violation()
+                if self.finding.status is Status.VIOLATED
+                else self._search_proof(assumed)
+            )
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             return ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
@@ -129,7 +133,7 @@ class PropertySearch:
                     graphs.append(own)
         return Reducer(problem.system, self._formula, problem.typing.types, graphs)
 
-    def _explained(self) -> ProofAttempt:
+    def _explain_violation(self) -> ProofAttempt:
         violation = self.finding.violation
         if violation is None or violation.trace.loop is None:
             return ProofAttempt()
@@ -138,7 +142,7 @@ class PropertySearch:
         fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
         return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
-    def _searched(self, assumed: tuple[Term, ...]) -> ProofAttempt:
+    def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
         reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
         for _ in range(_MAX_ROUNDS):
             self.invariants.status("reducing the property to premises")
@@ -193,7 +197,7 @@ class PropertySearch:
             reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
             return ProofAttempt(temporal=PropertyOutcome(parts))
         if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
-            attempt = self._certified(problem, outcome, parts, reducer)
+            attempt = self._derive_property(problem, outcome, parts, reducer)
             return replace(attempt, interrupted=outcome.interrupted)
         return ProofAttempt(
             problem, outcome, interrupted=not is_open(outcome), temporal=PropertyOutcome(parts)
@@ -204,7 +208,7 @@ class PropertySearch:
         instances = [graph.instance for graph in reducer.graphs]
         return check_small_instances(reducer.system, self.check, _SMALL_STATES, instances).violation
 
-    def _certified(
+    def _derive_property(
         self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer
     ) -> ProofAttempt:
         """Derive the property from its premises."""

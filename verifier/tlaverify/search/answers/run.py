@@ -212,7 +212,7 @@ class _Session:
             *(CheckAnswer(check, finding) for check, finding in problems.items() if check not in faults),
             *map(self._answer, self._checks),
             *(CheckAnswer(check, problems[check]) for check in faults),
-            *(self._skipped(check, why) for check, why in self._subject.skipped if check not in faults),
+            *(self._skip_check(check, why) for check, why in self._subject.skipped if check not in faults),
         )
         self._warn(() if self._exploration is None else self._exploration.warnings)
         self._warn([contradiction(answer.check) for answer in answers if answer.decision.contradictory])
@@ -304,7 +304,7 @@ class _Session:
             return self._small[check]
         return self._unexplored if self._exploration is None else self._exploration.finding(check)
 
-    def _skipped(self, check: Check, why: str) -> CheckAnswer:
+    def _skip_check(self, check: Check, why: str) -> CheckAnswer:
         return CheckAnswer(
             check, Finding(Status.NOT_CHECKED, reason=why), selected=not self._question.properties
         )

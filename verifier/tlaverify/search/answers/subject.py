@@ -133,14 +133,17 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     wider = own if model is None else model.program
     named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
     configured = () if model is None else model.checks(model.system())
-    named = [(check if claimed else _unabridged(check, own.main, model), claimed) for check, claimed in named]
+    named = [
+        (check if claimed else _restore_temporal_check(check, own.main, model), claimed)
+        for check, claimed in named
+    ]
     theorems: list[tuple[str, Check]] = []
     if not named and not any(c.formula is not None for c in configured):
         theorems = sorted(_open_theorems(own.main), key=lambda t: t[1].kind is not CheckKind.INVARIANT)
         named = [named_check(own.main, name) for name, _ in theorems[:1]]
         if not named and model is None and not question.lemmas:
             names = ", ".join(state_predicates(own.main)) or "P"
-            raise _refused(
+            raise _make_refusal(
                 own.main, "no property is named", (f"name a state predicate with --property: {names}",)
             )
     system = _system(question, own.main, model, [s for _, s in named if s is not None])
@@ -174,7 +177,7 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
 
 
-def _unabridged(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
+def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
     """The check of ``P == []Q`` as a temporal property, if the model replaces a temporal part of P."""
     entry = module.scope.lookup(check.name) or (model and model.module.scope.lookup(check.name))
     if model is None or not isinstance(entry, Defined) or entry.info.level is not Level.TEMPORAL:
@@ -196,10 +199,14 @@ def _system(
         home = module if model is None or _has(module, name) else model.module
         if not _has(home, name):
             known = [n for n, e in home.exports.items() if isinstance(e, Defined)]
-            raise _refused(home, f"the module has no definition or theorem {name}", did_you_mean(name, known))
+            raise _make_refusal(
+                home, f"the module has no definition or theorem {name}", did_you_mean(name, known)
+            )
         return read_system(home, name)
     if len({system.specification for system in claimed}) > 1:
-        raise _refused(module, "the theorems are about different specifications", ("name one at a time",))
+        raise _make_refusal(
+            module, "the theorems are about different specifications", ("name one at a time",)
+        )
     if claimed:
         return claimed[0]
     if model is None:
@@ -263,19 +270,21 @@ def named_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem 
         formula = ref(entry.definition.symbol)
         if level_of(formula, module.definitions) is Level.ACTION:
             hint = f"define [][{name}]_vars to say that every step satisfies it"
-            raise _refused(module, f"{name} is an action, not a property", (hint,))
+            raise _make_refusal(module, f"{name} is an action, not a property", (hint,))
         return check_of(module, name, formula), None
     theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
     if theorem is None:
         known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
-        raise _refused(module, f"the module has no definition or theorem {name}", did_you_mean(name, known))
+        raise _make_refusal(
+            module, f"the module has no definition or theorem {name}", did_you_mean(name, known)
+        )
     if (claim := read_claim(module, theorem)) is not None:
         shown = next(iter(symbols_under([claim.invariant], {})), None)
         title = shown.name if shown is not None and claim.invariant == ref(shown) else name
         return Check(CheckKind.INVARIANT, title, claim.invariant), read_system(module, theorem.id)
     name = theorem.name or name
     if (sides := implication(theorem.statement)) is None:
-        raise _refused(module, f"{name} does not claim an invariant", ("Spec => []P does",))
+        raise _make_refusal(module, f"{name} does not claim an invariant", ("Spec => []P does",))
     return check_of(module, name, sides[1], temporal=True), read_system(module, theorem.id)
 
 
@@ -305,5 +314,5 @@ def _warnings(program: Program) -> list[Diagnostic]:
     return sorted(map(judge_staleness, found), key=lambda d: d.code != "stale-translation")
 
 
-def _refused(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:
+def _make_refusal(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:
     return error_at("usage", message, module.source.place(module.node.span), hints=hints)

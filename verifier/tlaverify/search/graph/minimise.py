@@ -126,7 +126,7 @@ class _Step:
         self.idle.update(_with_primed(names))
         stated = [h.statement for h in self.obligation.hypotheses if h.name not in COUNTING_FACTS]
         if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
-            reached = self._reached(self.obligation.goal, *terms)
+            reached = self._reach_symbols(self.obligation.goal, *terms)
             gone.update(name for name, symbol in self._symbols.items() if symbol not in reached)
         self.proof = ByProof(
             tuple(name for name in self.proof.facts if name not in gone),
@@ -143,23 +143,23 @@ class _Step:
 
     def propose_removals(self) -> Iterator[list[str]]:
         """The citations to try without, one kind after the other.  The caller records each trial."""
-        yield from _bisect(self._lemmas(), self._lemmas)
-        yield from _bisect(self._background(), self._background)
-        helpers = self._helpers()
+        yield from _bisect(self._list_lemmas(), self._list_lemmas)
+        yield from _bisect(self._list_background(), self._list_background)
+        helpers = self._list_helpers()
         misleading = [name for name in helpers if self._may_mislead(name)]
         if helpers != misleading:
             yield helpers
-        yield from _bisect(misleading, self._helpers)
+        yield from _bisect(misleading, self._list_helpers)
 
     def _may_mislead(self, helper: str) -> bool:
         """Whether hiding the helper is worth a trial.  A tuple, an enumeration or an interval is harmless."""
         definition = self.obligation.definitions.get(self._symbols[helper])
         return definition is None or not is_builtin_of(definition.body, ("<<>>", "{}", "..", "+", "-"))
 
-    def _background(self) -> list[str]:
-        return [*self._next_types(), *self._assumptions()]
+    def _list_background(self) -> list[str]:
+        return [*self._list_next_types(), *self._list_assumptions()]
 
-    def _reached(self, *terms: Term) -> Collection[Symbol]:
+    def _reach_symbols(self, *terms: Term) -> Collection[Symbol]:
         known = self.obligation.definitions
         return symbols_in(conjunction(terms), {s: known[s] for s in self.obligation.visible if s in known})
 
@@ -176,27 +176,27 @@ class _Step:
             return f"{self._name(premise.args[0])}'"
         return called(premise.op, self.obligation.names) if isinstance(premise, Apply) else ""
 
-    def _next_types(self) -> list[str]:
+    def _list_next_types(self) -> list[str]:
         names = [*map(self._name, self._premises())]
         return [f"{name}'" for name in names if name in self._types and f"{name}'" in names]
 
-    def _lemmas(self) -> list[str]:
-        shown, lemmas = self._reached(self._conclusion()), self._conjuncts - self._types
+    def _list_lemmas(self) -> list[str]:
+        shown, lemmas = self._reach_symbols(self._conclusion()), self._conjuncts - self._types
         return [
             n for n in reversed(self.proof.definitions) if n in lemmas and self._symbols.get(n) not in shown
         ]
 
-    def _assumptions(self) -> list[str]:
+    def _list_assumptions(self) -> list[str]:
         """The added ones go first, so that a step rests on the user's own if it can."""
         facts = [self._facts[name] for name in reversed(self.proof.facts) if name in self._facts]
         others = (h.statement for h in self.obligation.hypotheses if h.name not in self._facts)
-        reached = self._reached(self.obligation.goal, *(s for s in others if isinstance(s, Term)))
+        reached = self._reach_symbols(self.obligation.goal, *(s for s in others if isinstance(s, Term)))
         if any(symbol.scope == "FiniteSets" for symbol in reached):
             # Our encodings know the theorems about finite sets, but tlapm needs their citations.
             facts = [fact for fact in facts if _is_about_constants(fact, self.obligation)]
         return sorted((fact.name for fact in facts), key=lambda name: not self._outline.is_added(name))
 
-    def _helpers(self) -> list[str]:
+    def _list_helpers(self) -> list[str]:
         """The operators that the formulas use.  ENABLED can only be expanded together with all of them."""
         step = self.obligation.step
         if self.obligation.backends or not self._conjuncts.intersection(self.proof.definitions):

@@ -106,7 +106,7 @@ class _Words:
         if is_builtin(formula, "\\in"):
             return self._membership(formula.args[0], formula.args[1], holds)
         if isinstance(formula, Bind):
-            word = self._quantified(formula)
+            word = self._name_quantifier(formula)
         elif is_builtin_of(formula, (*ORDERS, "\\subseteq")):
             word = self._order(formula)
         else:
@@ -166,7 +166,7 @@ class _Words:
             return one and f"{one}InOrder"
         return one and two and one + {"<": "Below", "<=": "AtMost"}.get(formula.op.name, "Within") + two
 
-    def _quantified(self, formula: Bind) -> str:
+    def _name_quantifier(self, formula: Bind) -> str:
         bounds, body = open_bind(formula)
         if isinstance(body, Bind):  # a member of a family of sets, such as a quorum
             return "".join(first_words((self.value(b.domain) for b in bounds if b.domain), 1))

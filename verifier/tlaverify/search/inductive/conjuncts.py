@@ -70,7 +70,7 @@ class _Splitter:
     def named(self, name: str, formula: Term) -> Iterator[tuple[str, Term]]:
         """The parts with their names. A part without a name of its own is numbered after its parent."""
         name = self.name_of(formula) or name
-        parts = [formula] if self._is_type_invariant(formula) else self._expanded(formula)
+        parts = [formula] if self._is_type_invariant(formula) else self._expand_into_parts(formula)
         if parts == [formula]:
             yield name, formula
             return
@@ -84,15 +84,21 @@ class _Splitter:
         named = called(term.op, self._names) and not definition.recursive
         return expand_call(definition, term.args) if named else None
 
-    def _expanded(self, term: Term) -> list[Term]:
+    def _expand_into_parts(self, term: Term) -> list[Term]:
         """The parts of the term, or the term itself if it has only one."""
         if is_builtin(term, "/\\"):
-            return [part for c in conjuncts(term) for part in ([c] if self.name_of(c) else self._expanded(c))]
+            return [
+                part
+                for c in conjuncts(term)
+                for part in ([c] if self.name_of(c) else self._expand_into_parts(c))
+            ]
         if isinstance(term, Bind) and term.binder is Binder.FORALL:
             bounds, body = open_bind(term)
-            parts = self._expanded(body)
+            parts = self._expand_into_parts(body)
             return [bind(Binder.FORALL, bounds, part) for part in parts] if len(parts) > 1 else [term]
-        if (expansion := self._body(term)) is not None and len(parts := self._expanded(expansion)) > 1:
+        if (expansion := self._body(term)) is not None and len(
+            parts := self._expand_into_parts(expansion)
+        ) > 1:
             assert isinstance(term, Apply)
             self.opened[term.op] = None
             return parts

@@ -143,22 +143,24 @@ class CellProofBuilder(ProofBuilder):
     def _theorems(self) -> Iterator[ModuleUnit]:
         whole, system = self.whole, self._system
         step = f"[{self.operand(system.next)}]_{self.operand(system.subscript)}"
-        plain = [self._column(key) for key in sorted(self._cells) if key.conjunct == WHOLE and key.column]
+        plain = [
+            self._write_column(key) for key in sorted(self._cells) if key.conjunct == WHOLE and key.column
+        ]
         yield from plain
         has_cells = len(plain) < len(self._columns) - 1
         initially, preserved = [], []
         for name in self._conjuncts:
             if CellKey(name, 0) in self._cells:
-                initially.append(self._initially(name))
+                initially.append(self._write_initiation(name))
                 yield initially[-1]
             if has_cells:
-                preserved.append(self._preserved(name, step, bool(plain)))
+                preserved.append(self._write_row(name, step, bool(plain)))
                 yield preserved[-1]
         if initially:
             parts = ByProof(tuple(part.name for part in initially), (whole,))
             yield self._own(self.initiation, self.statement(CellKey(WHOLE, 0), ()), parts)
         else:
-            yield self._column(CellKey(WHOLE, 0))
+            yield self._write_column(CellKey(WHOLE, 0))
         definitions = [whole] if has_cells else []
         definitions += self.called(self._above_actions()) if plain else ()
         parts = ByProof(tuple(part.name for part in (*plain, *preserved)), tuple(definitions))
@@ -184,19 +186,19 @@ class CellProofBuilder(ProofBuilder):
         formulas = (self._system.init, self._candidate.formula, *(a.closed for a in self._system.actions))
         return {name for formula in formulas for name in re.findall(r"\w+", self._line(formula))}
 
-    def _column(self, key: CellKey) -> ModuleUnit:
+    def _write_column(self, key: CellKey) -> ModuleUnit:
         word = re.sub(r"[\W_]", "", self._columns[key.column].name)
         taken = {*self.taken, *self._printed_names, *(theorem.partition("!")[2] for theorem in self.theorems)}
         name = unused_name(f"{word[:1].upper()}{word[1:]}Step", taken) if key.column else self.initiation
         self.steps[key] = f"{self._name}!{name}"
         return self._own(name, self.statement(key, ()), self._cell(key))
 
-    def _initially(self, conjunct: str) -> ModuleUnit:
+    def _write_initiation(self, conjunct: str) -> ModuleUnit:
         name, key = unused_name(f"{conjunct}Initially", self.taken), CellKey(conjunct, 0)
         self.steps[key] = f"{self._name}!{name}"
         return self._own(name, self.statement(key, ()), self._cell(key))
 
-    def _preserved(self, conjunct: str, step: str, is_partial: bool) -> ModuleUnit:
+    def _write_row(self, conjunct: str, step: str, is_partial: bool) -> ModuleUnit:
         """The cells of a row.  ``is_partial``: some columns have their own theorems, so they are left out."""
         name = unused_name(f"{conjunct}Preserved", self.taken)
         keys = [CellKey(conjunct, column) for column in range(1, len(self._columns))]

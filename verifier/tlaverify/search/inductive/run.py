@@ -229,7 +229,7 @@ class _Run:
             if len(solver.proved) < len(solver.plans):
                 self._explore()
             else:
-                proof, objection, work, assumed = self._certified()
+                proof, objection, work, assumed = self._certify()
                 unmet = unmet and require_consistent(self._problem, self._prover, work)
                 warnings += (possibly_vacuous(None, unmet),) if unmet else ()
                 vacuous = bool(
@@ -343,7 +343,7 @@ class _Run:
             lambda answer: self._violated.update({answer.check.name: answer}),
         )
 
-    def _certified(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
+    def _certify(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
         """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
         proof = self._proof.elaborate(self._solver.proof_plans)
         obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]

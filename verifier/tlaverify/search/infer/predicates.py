@@ -59,15 +59,15 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
             true_definitions(space.instances(problem)),
             Synthesis(problem, strategy, space=space),
         )
-        inductive = {_stated(x): x for x in synthesis.state.lemmas}
+        inductive = {_extract_formula(x): x for x in synthesis.state.lemmas}
         if not isinstance(found := synthesis.run(proved=lambda _: True), Proposal):
             return ()
     except (DiagnosticError, Violated):
         return ()
-    lost = {_stated(x) for x in synthesis.state.written} - inductive.keys()
+    lost = {_extract_formula(x) for x in synthesis.state.written} - inductive.keys()
     parts = {d: {d, *all_conjuncts(d, system.definitions)} for d in defined}
     every = [d for d in defined if lost.isdisjoint(parts[d])]
-    needed = [d for d in every if not parts[d].isdisjoint(map(_stated, found.lemmas))]
+    needed = [d for d in every if not parts[d].isdisjoint(map(_extract_formula, found.lemmas))]
     typing = problem.typing
     types = next((ref(s) for s in system.own if s.name == typing.name), typing.formula)
     for chosen in (needed, every):
@@ -77,7 +77,7 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
     return ()
 
 
-def _stated(written: Lemma) -> Term:
+def _extract_formula(written: Lemma) -> Term:
     return written.literals[0].atom.term
 
 

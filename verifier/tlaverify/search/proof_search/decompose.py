@@ -57,12 +57,12 @@ def _goal_splits(obligation: Obligation) -> Iterator[Decomposition]:
         yield Decomposition("Prove both directions of the goal", partial(_step_per_goal, both))
     elif is_builtin(shown, "\\/"):
         for part in shown.args:
-            title = f"Prove {_abbreviated(part, obligation)}, assuming the rest of the goal is false"
+            title = f"Prove {_abbreviate(part, obligation)}, assuming the rest of the goal is false"
             yield Decomposition(title, partial(_prove_disjunct, shown.args, part))
     elif isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
         (bound,) = shown.bounds
         for value in _members(obligation, bound.domain):
-            title = f"Prove that {_abbreviated(value, obligation)} is a witness"
+            title = f"Prove that {_abbreviate(value, obligation)} is a witness"
             formula = instantiate(shown, (value,))
             yield Decomposition(title, partial(_step_per_goal, (formula,)))
 
@@ -85,10 +85,10 @@ def _fact_splits(obligation: Obligation) -> Iterator[Decomposition]:
 
 
 def _fact_title(fact: Hypothesis, part: Term, obligation: Obligation) -> str:
-    return fact.name or _abbreviated(part, obligation)
+    return fact.name or _abbreviate(part, obligation)
 
 
-def _abbreviated(term: Term, obligation: Obligation) -> str:
+def _abbreviate(term: Term, obligation: Obligation) -> str:
     """The term on one line, cut off if it is long."""
     text = " ".join(show(term, names=obligation.names).split())
     return text if len(text) <= _MAX_TITLE_CHARS else f"{text[: _MAX_TITLE_CHARS - 3]}..."

@@ -398,7 +398,7 @@ class _ProofSearch:
 
     def _remember_best(self) -> None:
         """Remember the draft if more of its leaves are proved than in the best one so far."""
-        self.best = max(self.best, self.draft, key=lambda d: self._proved(d))
+        self.best = max(self.best, self.draft, key=lambda d: self._score_leaves(d))
 
-    def _proved(self, draft: Draft) -> int:
+    def _score_leaves(self, draft: Draft) -> int:
         return sum(-1 if isinstance(leaf, OpenLeaf) else 1 for _, leaf in leaves(draft, self.root))

@@ -159,13 +159,13 @@ def selections(
     wide = relevant(others, symbols_in([*statements, *bodies]), _LARGE_SELECTION, heads)
     library = library_modules()
     domains = _domains(obligation)
-    mentioned = _mentioned(close, obligation)
+    mentioned = _find_opaque_symbols(close, obligation)
     # the encoding has axioms for some library operators
     if any(d.scope in library and d in mentioned for d in every):
         yield (*own, *(d for d in every if d.scope not in library or d not in mentioned), *assumed)
     for chosen in (close[:_SMALL_SELECTION], wide[:_SMALL_SELECTION], wide, close):
         cited = [f.hypothesis for f in chosen]
-        mentioned = _mentioned(chosen, obligation)
+        mentioned = _find_opaque_symbols(chosen, obligation)
         # theorems about a library operator only help while the operator itself is not expanded
         own_or_new = [d for d in every if d.scope not in library or d not in mentioned]
         yield (*own, *(d for d in own_or_new if d in near), *assumed, *cited)
@@ -262,7 +262,7 @@ def _contains_choose(body: Term) -> bool:
     return any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in subterms(body))
 
 
-def _mentioned(facts: Sequence[Citable], obligation: Obligation) -> frozenset[Symbol]:
+def _find_opaque_symbols(facts: Sequence[Citable], obligation: Obligation) -> frozenset[Symbol]:
     """Return the symbols to leave unexpanded so that the facts apply. Formulas like TypeOK are excluded."""
     definitions = obligation.definitions
     formulas = {d for d in definitions if not d.arity and is_formula(definitions[d].body)}

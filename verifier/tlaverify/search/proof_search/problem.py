@@ -161,10 +161,10 @@ class Subgoal:
         head = f"{keyword} " if keyword else ""
         text = Writer(self.obligation.names).statement(statement, len(head))
         if isinstance(statement, Term) and self.obligation.level is Level.TEMPORAL:
-            text = self._respelled(statement) or text
+            text = self._respell(statement) or text
         return DraftStep(str(label), head + text, proof)
 
-    def _respelled(self, formula: Term) -> str:
+    def _respell(self, formula: Term) -> str:
         """The formula with the user's text for its atoms, as tlapm needs it; empty if nothing differs."""
         unit, write = self.theorem.unit, Writer(self.obligation.names, ONE_LINE).formula
         if not isinstance(unit, TheoremUnit):

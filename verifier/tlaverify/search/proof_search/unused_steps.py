@@ -23,14 +23,14 @@ def without_unused_steps(draft: Draft, level: int) -> Draft:
     for step in reversed(steps):
         if not step.label or f"<{level}>{step.label}" in cited or _changes_context(step):
             kept.insert(0, step)
-            cited.update(_cited(step.proof))
+            cited.update(_collect_citations(step.proof))
     if len(kept) == 1 and isinstance(kept[0].proof, ByProof):
         return kept[0].proof
     labels = {s.label: str(n) for n, s in enumerate((s for s in kept if s.label), 1)}
     names = {f"<{level}>{old}": f"<{level}>{new}" for old, new in labels.items()}
     return StepsProof(
         tuple(
-            replace(s, label=labels.get(s.label, ""), proof=s.proof and _renamed(s.proof, names))
+            replace(s, label=labels.get(s.label, ""), proof=s.proof and _rename_citations(s.proof, names))
             for s in kept
         )
     )
@@ -40,14 +40,16 @@ def _changes_context(step: DraftStep) -> bool:
     return step.statement.startswith(("SUFFICES", "PICK"))
 
 
-def _cited(proof: Draft | None) -> set[str]:
+def _collect_citations(proof: Draft | None) -> set[str]:
     found = () if proof is None else leaves(proof, "")
     return {name for _, leaf in found if isinstance(leaf, ByProof) for name in leaf.facts}
 
 
-def _renamed(proof: Draft, names: Mapping[str, str]) -> Draft:
+def _rename_citations(proof: Draft, names: Mapping[str, str]) -> Draft:
     if isinstance(proof, StepsProof):
-        return StepsProof(tuple(replace(s, proof=s.proof and _renamed(s.proof, names)) for s in proof.steps))
+        return StepsProof(
+            tuple(replace(s, proof=s.proof and _rename_citations(s.proof, names)) for s in proof.steps)
+        )
     if isinstance(proof, ByProof):
         return replace(proof, facts=tuple(names.get(f, f) for f in proof.facts))
     return proof

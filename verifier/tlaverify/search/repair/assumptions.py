@@ -29,7 +29,7 @@ def with_assumptions(
         trial = bench.edited(version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")])
         if not trial.readable and any(error.code == "syntax" for error in trial.errors):
             raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
-        if trial.readable and len(_assumed(trial)) > len(_assumed(version)):
+        if trial.readable and len(_digest_assumptions(trial)) > len(_digest_assumptions(version)):
             version = trial
             names.append(name)
     return version, names
@@ -46,5 +46,5 @@ def without_unused(bench: Workbench, version: Version, names: Sequence[str]) -> 
     return bench.edited(version, edits, *added)
 
 
-def _assumed(version: Version) -> set[str]:
+def _digest_assumptions(version: Version) -> set[str]:
     return {digest(a.statement, version.module) for a in version.module.assumes}

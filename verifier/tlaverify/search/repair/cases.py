@@ -41,7 +41,7 @@ def add_cases(bench: Workbench, version: Version) -> Version:
             (qed, action)
             for qed in bench.suspects(version)
             if qed.step.endswith("QED") and not qed.refused
-            for action in _uncovered(version, qed, actions)
+            for action in _find_uncovered(version, qed, actions)
             if (qed.step, action.name) not in done
         )
         if (found := next(missing, None)) is None:
@@ -73,7 +73,7 @@ def _cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dic
     return {names.pop(): step for names, step in assumed if len(names) == 1}
 
 
-def _uncovered(version: Version, qed: Obligation, actions: dict[str, Action]) -> list[Action]:
+def _find_uncovered(version: Version, qed: Obligation, actions: dict[str, Action]) -> list[Action]:
     if not _cases(version, qed, actions):
         return []
     siblings = substeps(version.nodes[qed.step.rpartition("!")[0]])
@@ -153,10 +153,10 @@ def _statement(editor: ModuleEditor, model: ast.Step, other: str, action: str) -
     given, conclusion = [editor.source(p) for p in rest], editor.source(goal)
     if not _is_sequent(model):
         return " /\\ ".join([*given, f"({action})"]) + f" => {conclusion}"
-    return f"ASSUME {', '.join([*given, *_declared(action)])} PROVE {conclusion}"
+    return f"ASSUME {', '.join([*given, *_declare_parameters(action)])} PROVE {conclusion}"
 
 
-def _declared(action: str) -> Sequence[str]:
+def _declare_parameters(action: str) -> Sequence[str]:
     r"""``NEW p \in S`` and ``A(p)`` for ``\E p \in S : A(p)``."""
     editor = ModuleEditor(f"---- MODULE Case ----\nCase == {action}\n====")
     (unit,) = editor.tree.units

@@ -45,7 +45,7 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
         lots = (list[Addition](hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
         if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
             found[obligation.step] = [*found.get(obligation.step, ()), *lot]
-    return _cited(bench, version, found)
+    return _cite_additions(bench, version, found)
 
 
 def add_citations(bench: Workbench, version: Version) -> Version:
@@ -65,7 +65,7 @@ def add_citations(bench: Workbench, version: Version) -> Version:
         refuted = isinstance(result.verdict, Refuted)
         if needed := find_additions(obligation, facts, bench.quickly, refuted):
             found[obligation.step] = [*found.get(obligation.step, ()), *needed]
-    return _cited(bench, version, found)
+    return _cite_additions(bench, version, found)
 
 
 def hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symbol]:
@@ -103,7 +103,7 @@ def _holds(
     return bool(fact.name) and any(a.name == fact.name and not a.library for a in version.module.assumes)
 
 
-def _cited(bench: Workbench, version: Version, found: _Additions) -> Version:
+def _cite_additions(bench: Workbench, version: Version, found: _Additions) -> Version:
     """The version with the additions: by one USE for each theorem if that works, else in each step."""
     for shared in (True, False) if found else ():
         edits, changes = list[Edit](), list[str]()

@@ -78,7 +78,7 @@ class _InvariantRepair:
         if not any(self._fails(version, side) for side in induction.sides):
             return version
         if induction.name in self.protected or not can_grow(induction):
-            return self._supported(version, induction)
+            return self._add_support(version, induction)
         if not has_steps_for_conjuncts(induction):
             return self._as_a_whole(version, induction)
         for number in range(len(list(self._theorems(version, induction)))):
@@ -106,7 +106,7 @@ class _InvariantRepair:
             lost |= more
         return lost
 
-    def _required(self, version: Version, induction: Induction, theorem: TheoremUnit) -> set[str]:
+    def _find_required(self, version: Version, induction: Induction, theorem: TheoremUnit) -> set[str]:
         """The conjuncts from which the theorem's property follows: itself, or else all of them."""
         units, every = named_units(version.editor.tree), set(map(name_of, induction.conjuncts))
         named = names_in(theorem.node.statement)
@@ -117,7 +117,7 @@ class _InvariantRepair:
         induction = self._induction(version)
         theorem = list(self._theorems(version, induction))[number]
         lost = self._lost(version, induction)
-        if not lost & self._required(version, induction, theorem):
+        if not lost & self._find_required(version, induction, theorem):
             return version
         if (text := self._found(version, induction, theorem)) is None:
             return version
@@ -131,7 +131,7 @@ class _InvariantRepair:
         doomed = lost - wanted
         stale = failing | {n for n, step in steps if names_in(*premises(step)) & doomed}
         stale |= {donor.types.name} if donor.types is not None else set()
-        stronger = self._strengthened(version, induction, donor, wanted, stale)
+        stronger = self._strengthen(version, induction, donor, wanted, stale)
         return stronger if donor.types is None else self._restore_types(version, donor.types, stronger)
 
     def _restore_types(self, before: Version, old: ast.OpDef, version: Version) -> Version:
@@ -152,7 +152,7 @@ class _InvariantRepair:
         is_better = trial.succeeds(version) and len(self.bench.failures(trial)) < len(failures)
         return trial if is_better else version
 
-    def _strengthened(
+    def _strengthen(
         self, version: Version, induction: Induction, donor: Donor, wanted: Set[str], stale: Set[str]
     ) -> Version:
         edits, added = strengthened(version, induction, donor, wanted, stale)
@@ -172,9 +172,9 @@ class _InvariantRepair:
         if lost & stated:
             return add_citations(self.bench, version)
         gone = {i for i, c in enumerate(induction.conjuncts) if name_of(c) in lost}
-        return add_citations(self.bench, self._weakened(version, induction, gone))
+        return add_citations(self.bench, self._weaken(version, induction, gone))
 
-    def _weakened(self, version: Version, induction: Induction, gone: Set[int]) -> Version:
+    def _weaken(self, version: Version, induction: Induction, gone: Set[int]) -> Version:
         if not 0 < len(gone) < len(induction.conjuncts):
             return version
         texts = [" ".join(version.editor.source(induction.conjuncts[i]).split()) for i in sorted(gone)]
@@ -196,7 +196,7 @@ class _InvariantRepair:
         system = read_system(version.module, theorems[0].id)
         findings = (check_small_instances(system, Check(CheckKind.INVARIANT, "", t), _STATES) for t in terms)
         false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
-        version = self._weakened(version, induction, false)
+        version = self._weaken(version, induction, false)
         for number in range(len(theorems)):
             if not self.bench.failures(version):
                 break
@@ -207,10 +207,10 @@ class _InvariantRepair:
                 inline = [c for c in induction.conjuncts if not name_of(c)]
                 known = {n for n, u in donor.new.items() if isinstance(u, ast.OpDef) and u.body in inline}
                 wanted = set(map(name_of, donor.induction.conjuncts)) - known
-                version = self._strengthened(version, induction, donor, wanted, set())
+                version = self._strengthen(version, induction, donor, wanted, set())
         return add_citations(self.bench, version)
 
-    def _supported(self, version: Version, induction: Induction) -> Version:
+    def _add_support(self, version: Version, induction: Induction) -> Version:
         """Leave the invariant alone.  Prove a stronger one above the theorem, and let the step assume it."""
         home = version.nodes["!".join(version.id_of(induction.consecution).split("!")[:2])]
         theorem = next((t for t in self._theorems(version, induction) if t.node is home), None)

@@ -83,7 +83,7 @@ class Donor:
                 shared.add(names.setdefault(name, twin))
             elif name not in names:
                 wanted = result if result and unit is found.tree.units[-1] else name
-                names[name] = _unused(wanted, {*taken, *names.values(), *units.keys() - {name}})
+                names[name] = _choose_name(wanted, {*taken, *names.values(), *units.keys() - {name}})
         local = _renaming_of_locals(found, {*version.module.scope.names, *names.values()})
         self.editor: Final = ModuleEditor(found.apply([*renaming(found, names), *local]))
         self.units: Final = named_units(self.editor.tree)
@@ -117,11 +117,11 @@ def _renaming_of_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]
     local = [o for o in occurrences(editor) if o.binder is not None]
     used = {*taken, *(o.name for o in local)}
     for name in sorted({o.name for o in local if o.name in taken}):
-        used.add(new := _unused(name, used))
+        used.add(new := _choose_name(name, used))
         yield from (o.renamed(new) for o in local if o.name == name)
 
 
-def _unused(name: str, taken: Set[str]) -> str:
+def _choose_name(name: str, taken: Set[str]) -> str:
     stem = name.rstrip("0123456789") if name in taken else name
     return free_name(stem, lambda n: n in taken or (n == stem != name), "")
 
@@ -188,7 +188,7 @@ def strengthened(
                 edits.append(editor.after(anchor, text))
         edits += editor.cite(last, [f"<{anchor.id.level}>{labels[n]}" for n in added if n in given], [])
     if units := donor.needed(used):
-        edits += _inserted(version, donor, units, into.definition)
+        edits += _insert_units(version, donor, units, into.definition)
     if donor.types is not None and donor.types.name in wanted:
         edits.append(
             editor.replace(
@@ -217,7 +217,7 @@ def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterabl
     return Edit(at, at, "".join(f"{separator}/\\ {text}" for text in indented))
 
 
-def _inserted(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
+def _insert_units(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
     """Put assumptions below the module's last one, if they use no new definition; the rest above a unit."""
     earlier = [u for u in version.editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
     own = {name for name, unit in named_units(version.editor.tree).items()} | donor.new.keys()

@@ -106,10 +106,10 @@ class _Follower:
                 paths = {annotation.place.path for annotation in error.annotations}
                 version = self._made_room(version, name, imported=len(paths) > 1) or version
             else:
-                version = self._followed(version, name, error, compare, tried) or version
+                version = self._follow_best(version, name, error, compare, tried) or version
         return version
 
-    def _followed(
+    def _follow_best(
         self, version: Version, name: str, error: Diagnostic, compare: bool, tried: frozenset[str]
     ) -> Version | None:
         usage, evidence = _Usage(version, name, self._evidence), self._evidence
@@ -117,24 +117,24 @@ class _Follower:
             return None
         qualifier = _unknown_symbol(version, error).removesuffix(name)
         if name in evidence.stated:
-            return self._stated(version, name, qualifier)
+            return self._follow_stated(version, name, qualifier)
         pool = self._candidates(version, usage, error) if name not in self._own else {}
         same = [
             n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
         ]
         if len(same) == 1:
-            return self._renamed(version, {name: same[0]}, qualifier)
+            return self._apply_renamings(version, {name: same[0]}, qualifier)
         if usage.outside_proofs:  # nothing can confirm a candidate; this may be a typing error
             return None
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
-        renamed = (self._renamed(version, {name: new}, qualifier) for new in pool)
+        renamed = (self._apply_renamings(version, {name: new}, qualifier) for new in pool)
         options = list(islice((v for v in renamed if _kinds(v) <= _kinds(version)), _MAX_CANDIDATES))
         if usage.frozen and len(options) > 1 and usage.expanded:
             options = []
         if options and usage.expanded and (len(options) == 1 or not usage.stated):
             return options[0]
-        removed = self._removed(version, usage) if self._remove else None
+        removed = self._remove_mentions(version, usage) if self._remove else None
         if not options or not compare:
             return options[0] if options else removed
         scores = []
@@ -203,7 +203,7 @@ class _Follower:
         checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
         return not known and (checked or _similarity(usage.name, new) >= _SIMILAR)
 
-    def _stated(self, version: Version, name: str, qualifier: str) -> Version | None:
+    def _follow_stated(self, version: Version, name: str, qualifier: str) -> Version | None:
         """Follow the user's renaming of ``name``, together with those of the names that it takes over.
 
         After ``A=B`` and ``B=C``, the old B is still defined, so no error would lead to its renaming.
@@ -212,17 +212,17 @@ class _Follower:
         while name in stated and name not in names:
             names[name] = stated[name]
             name = stated[name]
-        if len(names) > 1 and not _declared(version).isdisjoint(names):
+        if len(names) > 1 and not _list_declared(version).isdisjoint(names):
             return None  # the specification is in this module, so some uses of B may already mean the new B
-        return self._renamed(version, names, qualifier)
+        return self._apply_renamings(version, names, qualifier)
 
-    def _renamed(self, version: Version, names: Mapping[str, str], qualifier: str) -> Version:
+    def _apply_renamings(self, version: Version, names: Mapping[str, str], qualifier: str) -> Version:
         """The module after the renamings.  What would capture a new name gets another name first."""
         roomy = version
         for new in names.values():
             imported = new in self._evidence.imported
             roomy = self._made_room(roomy, new, imported) or roomy
-            if imported and new in _declared(roomy):
+            if imported and new in _list_declared(roomy):
                 return version
         changes = (f"followed the renaming of {old} to {new}" for old, new in names.items())
         after = self._bench.edited(roomy, renaming(roomy.editor, names, qualifier), *changes)
@@ -234,7 +234,7 @@ class _Follower:
         imported  whether the specification's symbol comes from another module.
         """
         editor = version.editor
-        defined = imported and name in _declared(version)
+        defined = imported and name in _list_declared(version)
         if defined and name in protected_names(version, self._evidence.outside):
             return None
         plain = (o for o in occurrences(editor) if o.name == name and not o.qualifier)
@@ -250,7 +250,7 @@ class _Follower:
         after = self._bench.edited(version, (o.renamed(new) for o in own), change)
         return after if keeps_structure(version, after) else None
 
-    def _removed(self, version: Version, usage: _Usage) -> Version | None:
+    def _remove_mentions(self, version: Version, usage: _Usage) -> Version | None:
         """The module without what mentions the name; None if something of it must stay."""
         editor, name, edits, changes = version.editor, usage.name, list[Edit](), list[str]()
         for unit in editor.tree.units:
@@ -362,7 +362,7 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
     )
 
 
-def _declared(version: Version) -> set[str]:
+def _list_declared(version: Version) -> set[str]:
     """The names that the module itself declares or defines."""
     tree = version.editor.tree
     declarations = (u for u in tree.units if isinstance(u, ast.ConstantDecl | ast.VariableDecl))

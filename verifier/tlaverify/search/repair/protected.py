@@ -123,7 +123,7 @@ class Protection:
         old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
         if old - new or new - old - self.allowed:
             yield "it changes the assumptions"
-        if _omitted(version) > _omitted(self.baseline):
+        if _count_omitted(version) > _count_omitted(self.baseline):
             yield "it omits a proof"
         units = named_units(after.node)
         for name, unit in named_units(before.node).items():
@@ -155,5 +155,5 @@ def loses_comment(before: Version, after: Version) -> bool:
     return any(after.text.count(comment) < n for comment, n in Counter(before.editor.comments).items())
 
 
-def _omitted(version: Version) -> int:
+def _count_omitted(version: Version) -> int:
     return sum(o.omitted for t in version.snapshot.theorems.values() for o in t.obligations)

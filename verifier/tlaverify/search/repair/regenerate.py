@@ -37,7 +37,7 @@ def regenerate(
     trial = bench.edited(version, (version.editor.remove(units[name]) for name in doomed), *changes)
     for name, text in proofs.items():
         trial = add_theorem(bench, trial, name, text, protected) if trial.readable else trial
-    while trial.readable and (unused := _unused(trial, support - protected - proofs.keys())):
+    while trial.readable and (unused := _find_unused(trial, support - protected - proofs.keys())):
         names = (
             f"auxiliary invariant: dropped {unit.name}" for unit in unused if isinstance(unit, ast.OpDef)
         )
@@ -45,7 +45,7 @@ def regenerate(
     return trial if proofs and trial.readable and len(bench.failures(trial)) < len(failing) else version
 
 
-def _unused(version: Version, names: Set[str]) -> list[ast.Unit]:
+def _find_unused(version: Version, names: Set[str]) -> list[ast.Unit]:
     """The definitions and generated theorems with these names that nothing uses."""
     used, units = names_in(version.editor.tree), named_units(version.editor.tree)
     own = (units[name] for name in units if name in names and name not in used)

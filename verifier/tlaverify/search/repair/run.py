@@ -176,14 +176,16 @@ class _ModuleRepairer:
                 e.code in _SYNTAX or not any(a.place.path in earlier for a in e.annotations) for e in foreign
             )
             return replace(unchanged, unreadable=any(own))
-        version = self._repaired(original, remove=True)
+        version = self._find_best_version(original, remove=True)
         if original.errors and not original.generated and not self._is_proved(version):
-            version = self._repaired(original, remove=False)  # a person's text goes only for a whole proof
+            version = self._find_best_version(
+                original, remove=False
+            )  # a person's text goes only for a whole proof
         if version is None or loses_comment(original, version):
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
             self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
-        run, theorems = self._checked(version)
+        run, theorems = self._check_whole_text(version)
         finished = self._test_models(self._models, theorems)
         self._repairer.theorems.extend(theorems)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
@@ -197,14 +199,14 @@ class _ModuleRepairer:
             unfinished=self._untested or not finished,
         )
 
-    def _repaired(self, original: Version, remove: bool) -> Version | None:
+    def _find_best_version(self, original: Version, remove: bool) -> Version | None:
         """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
         version = self._with_names(original, remove) if original.errors else original
         if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
             return None
         if version.text not in self._mended_texts:
             self._models = self._open_models(version)
-            self._mended_texts[version.text] = self._mended(version)
+            self._mended_texts[version.text] = self._apply_repairs(version)
         return self._mended_texts[version.text]
 
     def _is_proved(self, version: Version | None) -> bool:
@@ -233,7 +235,7 @@ class _ModuleRepairer:
         extends = f"EXTENDS {names}" if names else ""
         return self._bench.read(f"---- MODULE {self._bench.path.stem} ----\n{extends}\n====")
 
-    def _mended(self, version: Version) -> Version:
+    def _apply_repairs(self, version: Version) -> Version:
         """Apply the repairs in order, each only while steps fail.  Raises _False."""
         from tlaverify.search.repair.lemmas import repair_invariants
 
@@ -321,7 +323,7 @@ class _ModuleRepairer:
                 finished = False
         return finished
 
-    def _checked(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
+    def _check_whole_text(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
         """The ordinary run of the whole text, with its audit.  Known results are not computed again."""
         bench = self._bench
         bench.read(version.text)

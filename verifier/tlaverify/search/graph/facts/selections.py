@@ -84,11 +84,11 @@ def _statements(
     for operator in {canonical(found): found for found in _selections(system, formulas)}.values():
         names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
-        call = beta(operator, tuple(map(_named, (names["s"], *values))))
+        call = beta(operator, tuple(map(_make_placeholder, (names["s"], *values))))
         _, test = children(call)
         assert isinstance(test, Lambda)
         kept, passes = (
-            write(beta(test, (_named(f"{names[sequence]}[{names[index]}]"),)))
+            write(beta(test, (_make_placeholder(f"{names[sequence]}[{names[index]}]"),)))
             for sequence, index in ("ri", "sk")
         )
         variables = ", ".join(f"NEW {name}" for name in (names["s"], *values))
@@ -123,5 +123,5 @@ def _is_value(term: Term) -> bool:
     return not isinstance(term, Lambda) and not is_formula(term)
 
 
-def _named(text: str) -> Term:
+def _make_placeholder(text: str) -> Term:
     return ref(Symbol(text, Kind.CONSTANT, scope="draft"))

@@ -37,7 +37,7 @@ def noun(term: Term, long: bool = False) -> str:
     long  whether to include the variable's name for a value, and the constant arguments of a function.
     """
     if isinstance(term, Bind):
-        return _quantified(term, long)
+        return _name_quantifier(term, long)
     if not isinstance(term, Apply):
         return _head(term, long)
     if is_builtin(term, "~"):
@@ -48,7 +48,7 @@ def noun(term: Term, long: bool = False) -> str:
     if is_builtin_of(term, ("/\\", "\\/")):
         return "".join(first_words([noun(t, long) for t in term.args], 2))
     if is_builtin_of(term, _RELATIONS):
-        return _related(term.op.name, term.args, long)
+        return _name_relation(term.op.name, term.args, long)
     return _head(term, long)
 
 
@@ -59,7 +59,7 @@ def is_guard(term: Term) -> bool:
     return is_builtin(term, "\\in") and is_builtin_of(term.args[1], ("..", "DOMAIN"))
 
 
-def _related(relation: str, sides: Sequence[Term], long: bool) -> str:
+def _name_relation(relation: str, sides: Sequence[Term], long: bool) -> str:
     left, right = sides
     one, two = _head(left, long), _head(right, long)
     if relation == "\\in" and is_builtin(right, "{}") and len(right.args) > 1 and one:
@@ -84,7 +84,7 @@ def _related(relation: str, sides: Sequence[Term], long: bool) -> str:
     return f"{one}{_RELATIONS[relation]}{two}" if one and two else one or two
 
 
-def _quantified(term: Bind, long: bool) -> str:
+def _name_quantifier(term: Bind, long: bool) -> str:
     r"""Name a quantified formula: ``AllReady`` for ``\A n \in Node : ready[n]``, or ``Quorum``."""
     inner = noun(term.body, long)
     own = {b.symbol for b in term.bounds}

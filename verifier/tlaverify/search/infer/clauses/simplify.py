@@ -55,17 +55,17 @@ def simplified(lemma: Term, types: Sequence[Term] = (), fewer_variables: bool = 
     given, shown = _with_conditions_first(_with_equations(given), shown)
     given, shown = ([_with_other_label(t, types) for t in side] for side in (given, shown))
     body = builtin("=>", conjunction(given), disjunction(shown)) if given else disjunction(shown)
-    return _quantified(bounds, body)
+    return _quantify(bounds, body)
 
 
-def _quantified(bounds: list[Bound], body: Term) -> Term:
+def _quantify(bounds: list[Bound], body: Term) -> Term:
     """Use as few quantifiers as the domains allow, and put the variables of one domain side by side."""
     if not bounds:
         return body
     symbols, domains = {bound.symbol for bound in bounds}, [bound.domain for bound in bounds]
     inner = [bound for bound in bounds if bound.domain and bound.domain.free & symbols]
     outer = sorted((b for b in bounds if b not in inner), key=lambda bound: domains.index(bound.domain))
-    return bind(Binder.FORALL, outer, _quantified(inner, body))
+    return bind(Binder.FORALL, outer, _quantify(inner, body))
 
 
 def clause_of(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:

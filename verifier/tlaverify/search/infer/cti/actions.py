@@ -93,7 +93,8 @@ class ActionGrounder:
             return self.any_of(self._all_of(self.ground(part, values) for part in arm) for arm in arms)
         if isinstance(term, Bind) and term.binder is Binder.EXISTS and (rows := self._rows(term, values)):
             return self.any_of(
-                self._all_of(self._guarded(guard, term.body, {**values, **row})) for guard, row in rows
+                self._all_of(self._ground_with_guards(guard, term.body, {**values, **row}))
+                for guard, row in rows
             )
         holds = self._pair.formula(term, values).holds
         if not isinstance(term, Apply) or (variable := assigned_variable(term)) not in self._types:
@@ -109,7 +110,7 @@ class ActionGrounder:
             escapes = FALSE
         return GroundAction(self._circuit.or_((holds, escapes)), {variable: escapes})
 
-    def _guarded(self, guard: Lit, body: Term, values: Values) -> Iterator[GroundAction]:
+    def _ground_with_guards(self, guard: Lit, body: Term, values: Values) -> Iterator[GroundAction]:
         yield GroundAction(guard)
         yield self.ground(body, values)
 

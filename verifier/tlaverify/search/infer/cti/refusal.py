@@ -33,13 +33,13 @@ def refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
     """
     system = problem.system
     nothing = ("there are too many", system.place, "")
-    what, place, hint = next(_blamed(problem, sample, steps), nothing)
+    what, place, hint = next(_blame_action(problem, sample, steps), nothing)
     marks = () if place is None else (Annotation(place),)
     message = f"the steps of a small instance cannot be searched: {what}"
     return NotSearched([Diagnostic("not-searched", message, marks, hints=(hint,) if hint else ())])
 
 
-def _blamed(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
+def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
     system, types = problem.system, problem.typing.types
 
     def step(variables: Iterable[Symbol]) -> StatePair:

@@ -35,7 +35,9 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
 
     for term, sorts in walk(texts, definitions, unfold, lambda _: True, domains=True):
         if is_builtin_of(term, RELATIONS) and not mentions_next(term, definitions):
-            used = _used(term, tuple(Bound(s, d) for s, d in sorts.items() if variables_in(d, definitions)))
+            used = _find_used_bounds(
+                term, tuple(Bound(s, d) for s, d in sorts.items() if variables_in(d, definitions))
+            )
             for comparison in _both_ways(term) if len(used) <= _MAX_CHOSEN else ():
                 yield from read_off(exists(used, comparison), sorts, definitions)
 
@@ -57,7 +59,7 @@ def _both_ways(term: Apply) -> Iterator[Term]:
         yield builtin("~", other)
 
 
-def _used(term: Term, chosen: tuple[Bound, ...]) -> tuple[Bound, ...]:
+def _find_used_bounds(term: Term, chosen: tuple[Bound, ...]) -> tuple[Bound, ...]:
     """The bounds on which the term depends, directly or through another bound's domain."""
     out: list[Bound] = []
     free = set(term.free)

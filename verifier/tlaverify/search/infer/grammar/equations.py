@@ -88,7 +88,7 @@ def formulas_of_equations(
     sets: list[Template] = []
     if count is not None:
         finite = None if counts_state(goal, system.definitions) else _finite(system)
-        sets += _counted(count, formulas_of_types(system, types), structure, finite)
+        sets += _count_satisfying(count, formulas_of_types(system, types), structure, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in (*numbers, *lengths) for b in p.parameters)]):
         own = _Parameter(sort)
         terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
@@ -143,7 +143,7 @@ def _is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) ->
     return sort in finite or whole in finite or is_builtin_of(whole, ("..", "{}"))
 
 
-def _counted(
+def _count_satisfying(
     count: Symbol, formulas: Iterable[Template], structure: TypeStructure, finite: frozenset[Term] | None
 ) -> Iterator[Template]:
     """The cardinality of the set of elements that satisfy a formula.

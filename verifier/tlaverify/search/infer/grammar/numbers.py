@@ -20,7 +20,7 @@ def formulas_of_numbers(
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
     stored = [part for part, own in parts if structure.is_number(own)]
-    computed = {f.term: f for f in _computed(system, texts)}
+    computed = {f.term: f for f in _find_arithmetic(system, texts)}
     for part, own in parts:
         if is_builtin(structure.unfolded(own), "Seq"):
             length = builtin("Len", part.term)
@@ -35,7 +35,7 @@ def formulas_of_numbers(
                 yield Template(builtin("<=", other, one.term), (*one.parameters, *more))
 
 
-def _computed(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
+def _find_arithmetic(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
     """The arithmetic terms that mention variables, and the constants that are compared with numbers."""
     own = system.own
 

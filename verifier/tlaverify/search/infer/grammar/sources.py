@@ -64,7 +64,7 @@ def _numerals(c: GrammarContext) -> Iterator[Template]:
         yield from with_numerals(formula, c.structure, numerals)
 
 
-def _bounded(c: GrammarContext, formulas: Iterable[Template]) -> Iterator[Template]:
+def _keep_bounded(c: GrammarContext, formulas: Iterable[Template]) -> Iterator[Template]:
     def infinite(sort: Term) -> bool:
         return is_builtin_of(unfold_head(sort, c.system.definitions), ("Nat", "Int", "Seq"))
 
@@ -102,9 +102,9 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "queue-ends": lambda c: containers.formulas_of_queue_ends(c.structure, c.types),
     "projections": lambda c: containers.formulas_of_projections(c.structure, c.types),
     "quorum-members": lambda c: formulas_of_families(c.indexed, families_in(c.instance), c.instance),
-    "quantified": lambda c: _bounded(c, tiers.quantified(c.table.varying())),
-    "pairs-in-quorums": lambda c: _bounded(
+    "quantified": lambda c: _keep_bounded(c, tiers.quantified(c.table.varying())),
+    "pairs-in-quorums": lambda c: _keep_bounded(
         c, tiers.pairs(c.table.varying(), declared_families(c.instance), True)
     ),
-    "pairs": lambda c: _bounded(c, tiers.pairs(c.table.varying(), {}, False)),
+    "pairs": lambda c: _keep_bounded(c, tiers.pairs(c.table.varying(), {}, False)),
 }

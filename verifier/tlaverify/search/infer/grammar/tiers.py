@@ -58,7 +58,7 @@ def pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) ->
         places = [(a, i) for a in basic for i, s in enumerate(a.sorts) if s == sort]
         for (a, i), (b, j) in combinations(places, 2):
             if a is not b:
-                for bounds, left, right in _joined(a, i, b, j):
+                for bounds, left, right in _join_atoms(a, i, b, j):
                     x = Bound(_X, sort)
                     if inside:
                         x, bounds = Bound(_X, ref(_SET)), (*bounds, Bound(_SET, families[sort]))
@@ -80,7 +80,7 @@ _X: Final = fresh("x")
 _SET: Final = fresh("S")
 
 
-def _joined(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...], Term, Term]]:
+def _join_atoms(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...], Term, Term]]:
     """Apply both atoms to x, as the i-th and j-th argument.
 
     The other parameters of the second atom are new, or equal to parameters of the first.

@@ -58,7 +58,7 @@ class AtomTable:
             atom = Atom(
                 len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
             )
-            if self._fits(atom) and (admitted := self._admitted(atom)) is not None:
+            if self._fits(atom) and (admitted := self._admit(atom)) is not None:
                 atom = admitted
                 self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
                 self.atoms.append(atom)
@@ -127,7 +127,7 @@ class AtomTable:
             n <= self._max_instances and n + old <= most for n, old in zip(counts, self._ground, strict=True)
         )
 
-    def _admitted(self, atom: Atom) -> Atom | None:
+    def _admit(self, atom: Atom) -> Atom | None:
         """The atom if it is new. If it lacks a value in some state, it gets the conditions for having one."""
         with suppress(*UNDEFINED):
             return atom if self._is_new(atom) else None

@@ -82,10 +82,10 @@ class _SetCover:
         for bit in ones(choices):
             more = named | self._named[bit]
             if len(more) <= self._elements:
-                self.cover(self._uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
+                self.cover(self._find_uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
             allowed &= ~(1 << bit)
 
-    def _uncovered(self, left: int, bit: int) -> int:
+    def _find_uncovered(self, left: int, bit: int) -> int:
         return left & (self._columns[bit] if self._row >> bit & 1 else ~self._columns[bit])
 
     def _closest(self, left: int, allowed: int) -> int:
@@ -109,6 +109,6 @@ class _SetCover:
         rest = left
         for _ in range(_LOOKED_AT):
             allowed &= self._rows[rest.bit_length() - 1] ^ self._row
-            if not allowed or not (rest := self._uncovered(left, allowed.bit_length() - 1)):
+            if not allowed or not (rest := self._find_uncovered(left, allowed.bit_length() - 1)):
                 break
         return allowed

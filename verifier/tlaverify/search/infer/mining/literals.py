@@ -116,9 +116,12 @@ class LiteralSet:
         self._units = TermUnits(self._system, goals)
         self._terms.update(dict.fromkeys(written_terms(self._system, goals, paths, self._units)))
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
-        doubled = (self._doubled(scope, bound) for scope in own for bound in scope)
+        doubled = (self._double_variable(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
-        self.simple_scopes: Final = [*own, *(self._doubled(scope, scope[-1]) for scope in own if scope)]
+        self.simple_scopes: Final = [
+            *own,
+            *(self._double_variable(scope, scope[-1]) for scope in own if scope),
+        ]
         """Those of single paths, and of pairs of their elements."""
         self.scopes: Final = sorted(scopes.values(), key=len)
         used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
@@ -138,7 +141,7 @@ class LiteralSet:
         )
         self._helpers = list(islice(useful, _MAX_HELPERS))
 
-    def _doubled(self, scope: Scope, bound: Bound) -> Scope:
+    def _double_variable(self, scope: Scope, bound: Bound) -> Scope:
         """The scope with a second copy of one variable, for lemmas about pairs of elements."""
         assert bound.domain is not None
         if bound.symbol not in self._copies:

@@ -245,7 +245,7 @@ class FactSelection:
         chosen: list[Term] = []
         seen: list[Spliced] = []
         while found and len(chosen) < _MAX_TRIALS:
-            group = self._varied(target, action, found, [*chosen, *invariant])
+            group = self._vary_counterexamples(target, action, found, [*chosen, *invariant])
             seen += group
             if (lemma := self._best(group, seen, causes)) is None:
                 break
@@ -295,7 +295,7 @@ class FactSelection:
                 lemma, allowed = other, fewer
         return lemma
 
-    def _varied(
+    def _vary_counterexamples(
         self, target: Term, action: int, found: list[Spliced], invariant: list[Term]
     ) -> list[Spliced]:
         """Counterexamples that differ in all that does not matter.

@@ -201,7 +201,7 @@ def evidence(problem: Problem) -> list[Walks]:
         if switch > 2 and sum(len(walks.states) for walks in found) > 2 * _STATES:
             break
         with suppress(*FAILURES):
-            instance = _resized(problem, cycle(sets), cycle(numbers), switch)
+            instance = _resize_instance(problem, cycle(sets), cycle(numbers), switch)
             if all(instance.constants != other.instance.constants for other in found):
                 found.append(Walks(instance))
                 found[-1].walk()
@@ -216,7 +216,7 @@ def larger_instances(problem: Problem) -> Iterator[Walks]:
         # A set of twelve elements has too many quorums.
         for sets, numbers in _LARGER[:-1] if has_families else _LARGER:
             with suppress(*FAILURES):
-                walks = Walks(_resized(problem, cycle([sets]), cycle([numbers]), 0))
+                walks = Walks(_resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
                 walks.walk(4 * _STATES, 2 * _SECONDS)
                 yield walks
 
@@ -264,7 +264,7 @@ def _dimensions(system: TransitionSystem, constants: Sequence[Symbol]) -> int:
     return max(depth(system.init), depth(system.next))
 
 
-def _resized(problem: Problem, sets: Iterator[int], numbers: Iterator[int], switch: int) -> Instance:
+def _resize_instance(problem: Problem, sets: Iterator[int], numbers: Iterator[int], switch: int) -> Instance:
     """An instance with these sizes for its sets and numbers.  ``switch`` selects Booleans and strings."""
     sizes = {}
     for constant, value in small_instances(problem.system, 2)[0].constants.items():

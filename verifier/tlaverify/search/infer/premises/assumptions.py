@@ -99,13 +99,17 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
     """
     system = problem.system
     values = trace.instance.constants
-    for formula in (*_instantiated(system, values), *_meeting(system, trace), *disjoint(system, values)):
+    for formula in (
+        *_find_false_instantiated(system, values),
+        *_meeting(system, trace),
+        *disjoint(system, values),
+    ):
         assumed = ContextFact(module_assumption(formula), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
             yield formula
 
 
-def _instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+def _find_false_instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
     meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
     yield from (f for f in instantiated(system.module) if truth(f, meaning) is False)
 
@@ -150,7 +154,7 @@ def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
     if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
         given[element.op] = value
     constants = small_instances(system, 2, given)[0].constants
-    if not _allowed(system, constants, family.op):
+    if not _is_allowed(system, constants, family.op):
         return None
     bounds = StateBounds.of(_NUMBERS, constants)
     reach = Reach(bounds.wider or None, _NUMBERS)
@@ -158,7 +162,7 @@ def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
     return search_instance(problem.goal, instance, _MAX_STATES, bounds).trace
 
 
-def _allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
+def _is_allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
     """Whether no assumption is false, and all assumptions about ``changed`` are true."""
     for statement in system.assumed:
         meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)

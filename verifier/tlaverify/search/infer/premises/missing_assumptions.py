@@ -100,7 +100,7 @@ def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
     r"""The elements e and the declared sets or sets of structures S of a union ``S \cup {e}``."""
     if not is_builtin(term, "\\cup") or term.free:
         return
-    parts = list(_joined(term))
+    parts = list(_split_union(term))
     declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]
     for part in parts:
         if is_builtin(part, "{}"):
@@ -114,9 +114,9 @@ def _is_numeral(term: Term) -> bool:
     return isinstance(term, Num) or (is_builtin(term, "-.") and isinstance(term.args[0], Num))
 
 
-def _joined(term: Term) -> Iterator[Term]:
+def _split_union(term: Term) -> Iterator[Term]:
     if is_builtin(term, "\\cup"):
         for part in term.args:
-            yield from _joined(part)
+            yield from _split_union(part)
     else:
         yield term

@@ -72,11 +72,11 @@ def read_off(
         sort = sorts.get(symbol)
         if sort is None or sort.free or variables_in(sort, definitions):
             return
-        bounds.append(Bound(symbol if symbol.is_fresh else placeholder(_unused(symbol, term)), sort))
+        bounds.append(Bound(symbol if symbol.is_fresh else placeholder(_choose_name(symbol, term)), sort))
         names[ref(symbol)] = ref(bounds[-1].symbol)
     yield Template(replace_terms(term, names), tuple(bounds))
 
 
-def _unused(variable: Symbol, term: Term) -> str:
+def _choose_name(variable: Symbol, term: Term) -> str:
     """The variable's name, numbered if another free variable of ``term`` has it."""
     return free_name(variable.name, {s.name for s in term.free if s != variable}.__contains__, "$")

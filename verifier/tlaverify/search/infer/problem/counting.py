@@ -76,12 +76,12 @@ def _rewritten(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     elif is_builtin(found, "=>"):
         new = (args[0], _rewritten(args[1], definitions))
     else:
-        counted = _counted(found)
+        counted = _find_counted_set(found)
         return term if counted is None else _one(counted, unfold_head(counted, definitions))
     return term if new == args else builtin(found.op.name, *new)
 
 
-def _counted(term: Apply) -> Term | None:
+def _find_counted_set(term: Apply) -> Term | None:
     """The set S if the comparison means that S has at most one element."""
     if len(term.args) != 2:
         return None

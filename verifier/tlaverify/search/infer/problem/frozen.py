@@ -17,7 +17,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 
 def frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
     r"""The conjuncts of ``Init`` that mention only frozen variables, except types ``v \in S``."""
-    changed = _changed(system)
+    changed = _find_changed_variables(system)
     if changed is None:
         return ()
     return tuple(
@@ -34,7 +34,7 @@ def _is_type(fact: Term) -> bool:
     return isinstance(fact.args[0], Apply) and fact.args[0].op.kind is Kind.VARIABLE
 
 
-def _changed(system: TransitionSystem) -> set[Symbol] | None:
+def _find_changed_variables(system: TransitionSystem) -> set[Symbol] | None:
     """The variables that a step may change.
 
     These are the variables that occur primed other than in ``v' = v``, and those outside the subscript of the

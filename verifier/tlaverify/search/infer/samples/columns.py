@@ -128,7 +128,7 @@ class Columns:
             constant = not any(variables_in(d, self._definitions) for d in domains)
             bounded = constant and len(domains) == len(term.bounds)
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
-                return self._shared(term, slots, self._tests, self._quantified)
+                return self._compile_shared(term, slots, self._tests, self._compile_quantifier)
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
@@ -151,7 +151,7 @@ class Columns:
             return joined
         return self._per_state(term, slots)
 
-    def _quantified(self, term: Term, names: Sequence[Symbol]) -> Column:
+    def _compile_quantifier(self, term: Term, names: Sequence[Symbol]) -> Column:
         """A quantifier over constant sets.  Many atoms have the same one, or ignore some of its variables."""
         assert isinstance(term, Bind)
         slots, depth = {name: i for i, name in enumerate(names)}, len(names)
@@ -221,9 +221,9 @@ class Columns:
 
     def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
-        return self._shared(term, slots, self._tests, self._test)
+        return self._compile_shared(term, slots, self._tests, self._test)
 
-    def _shared(
+    def _compile_shared(
         self,
         term: Term,
         slots: Mapping[Symbol, int],
@@ -257,7 +257,7 @@ class Columns:
     def _member(self, term: Apply, names: Sequence[Symbol]) -> Column:
         r"""For ``e \in s`` with a constant e: look up the states whose set s contains e."""
         slots = {name: i for i, name in enumerate(names)}
-        members = self._shared(term.args[1], slots, self._members, self._with_each)
+        members = self._compile_shared(term.args[1], slots, self._members, self._with_each)
         value = self._instance.function(term.args[0], names)
         otherwise = cache(lambda: self._truth(term, names))
 
@@ -298,7 +298,9 @@ class Columns:
         def by_states(values: Elements) -> Partition:
             function = whole()
             self._instance.count_calls(function, len(self._differing(term)))
-            return _grouped(function, (((state, *values), bits) for state, bits in self._differing(term)), 0)
+            return _group_by_result(
+                function, (((state, *values), bits) for state, bits in self._differing(term)), 0
+            )
 
         if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
             return by_states
@@ -306,7 +308,7 @@ class Columns:
             a: placeholder(f"v{i}") for i, a in enumerate(term.args) if variables_in(a, self._definitions)
         }
         slots = {name: i for i, name in enumerate(names)}
-        operands = [self._shared(a, slots, self._partitions, self._values_of) for a in varying]
+        operands = [self._compile_shared(a, slots, self._partitions, self._values_of) for a in varying]
         outer = Apply(term.op, tuple(ref(varying[a]) if a in varying else a for a in term.args))
         operator = compile_(outer, [*names, *varying.values()])
 
@@ -319,7 +321,7 @@ class Columns:
                 undefined |= missing
                 rows = [((*row, v), both) for row, a in rows for v, b in classes.items() if (both := a & b)]
             self._instance.count_calls(operator, len(rows))
-            return _grouped(operator, rows, undefined)
+            return _group_by_result(operator, rows, undefined)
 
         return by_operands
 
@@ -363,7 +365,9 @@ def tuple_getter(places: Sequence[int]) -> Callable[[Sequence[Any]], Elements]:
     return lambda _: ()
 
 
-def _grouped(function: Callable[..., Any], rows: Iterable[tuple[Elements, int]], undefined: int) -> Partition:
+def _group_by_result(
+    function: Callable[..., Any], rows: Iterable[tuple[Elements, int]], undefined: int
+) -> Partition:
     """Apply the function to the arguments of each row, and join the rows' states by the result."""
     classes: dict[Any, int] = {}
     for arguments, bits in rows:

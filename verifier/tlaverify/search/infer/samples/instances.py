@@ -170,17 +170,17 @@ class Instances:
         model, most = self.of_model(), max((len(s.states) for s in samples), default=0)
         if model is not None and most * _POOR_SAMPLE < min(len(model.states), self.limit):
             samples = [model, *(s for s in samples if len(s.states) > 1)]
-        return self._required(samples)
+        return self._require_samples(samples)
 
     def largest_complete(self) -> list[Sample]:
         """Like ``first``, but only the largest instance that can be explored completely."""
         self.largest = self._grown(self._small)
-        return self._required(self._samples([self.largest]))
+        return self._require_samples(self._samples([self.largest]))
 
     def _samples(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
         return [s for size in sizes if (s := self.sample(size, limit)) is not None]
 
-    def _required(self, samples: list[Sample]) -> list[Sample]:
+    def _require_samples(self, samples: list[Sample]) -> list[Sample]:
         if not samples:
             raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
@@ -212,7 +212,7 @@ class Instances:
             if (found := self.sample(size, _TEST_STATES)) is not None:
                 out.append(found)
                 self.largest = size if elements == _MAX_ELEMENTS else self.largest
-        return self._required(out)
+        return self._require_samples(out)
 
     def smaller(self) -> list[Sample]:
         """Sample the instances in which one set is a singleton. They refute many "not all" lemmas."""
@@ -302,24 +302,24 @@ class Instances:
             return size
         while open_:
             for symbol in list(open_):
-                wider = self._raised(size, symbol)
-                found = None if wider is None else self._tried(wider)
+                wider = self._raise_size(size, symbol)
+                found = None if wider is None else self._try_size(wider)
                 if wider is not None and found is not None and found.complete:
                     size = wider
                 else:
                     open_.remove(symbol)
         return size
 
-    def _tried(self, size: Size) -> Sample | None:
+    def _try_size(self, size: Size) -> Sample | None:
         """The sample of this size; None if it has too many states."""
         if size in self._made:
             return self.sample(size)
-        found = self._sampled(size, self.limit, partly=False)
+        found = self._take_sample(size, self.limit, partly=False)
         if found is not None:
             self._made[size] = found
         return found
 
-    def _raised(self, size: Size, symbol: Symbol | str | None) -> Size | None:
+    def _raise_size(self, size: Size, symbol: Symbol | str | None) -> Size | None:
         """The size with one more element or number, or with longer sequences; None at the limit."""
         if isinstance(symbol, str):
             return replace(size, longest=size.longest + 1) if size.longest < _MAX_NUMBERS else None
@@ -362,7 +362,7 @@ class Instances:
         Raises Violated.
         """
         if size not in self._made:
-            self._made[size] = self._sampled(size, limit or self.limit)
+            self._made[size] = self._take_sample(size, limit or self.limit)
         if (sample := self._made[size]) is not None and sample not in self._checked:
             self._check_goal(sample)
         return sample
@@ -379,7 +379,7 @@ class Instances:
                 raise Violated(search.trace)
             self.doubtful = self.doubtful or search.doubtful
 
-    def _sampled(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
+    def _take_sample(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
         system = self.problem.system
         try:
             found = small_instances(system, 2, sizes=dict(size.sets))[-1 if size.other else 0]
@@ -396,7 +396,7 @@ class Instances:
             width=width,
         )
         reach = size.longest or size.numbers
-        return self._explored(found.constants, bounds, reach, limit, size.longest, partly=partly)
+        return self._explore_instance(found.constants, bounds, reach, limit, size.longest, partly=partly)
 
     def like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
@@ -412,9 +412,9 @@ class Instances:
             return None
         least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
         bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
-        return self._explored(constants, bounds, self.largest.numbers, self.limit)
+        return self._explore_instance(constants, bounds, self.largest.numbers, self.limit)
 
-    def _explored(
+    def _explore_instance(
         self,
         constants: Mapping[Symbol, Value],
         bounds: StateBounds,

@@ -116,7 +116,7 @@ class Shapes:
         """Replace the candidates that fail.  Returns False if none does."""
         if not (candidates := self._candidates):
             return False
-        if false := self._refuted(candidates):
+        if false := self._find_refuted(candidates):
             candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
             copies = self._copies_of(false, candidates)
             self._candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
@@ -159,7 +159,7 @@ class Shapes:
         steps = {key._replace(conjunct=plan.invariant.types.name): step for key, step in self._steps.items()}
         return replace(plan, steps={**plan.steps, **steps})
 
-    def _refuted(self, candidates: list[_Candidate]) -> list[_Candidate]:
+    def _find_refuted(self, candidates: list[_Candidate]) -> list[_Candidate]:
         """The candidates that are false in a reachable state, or after a step from a spliced one."""
         if false := [c for c in candidates if not self.mine.is_true(c.formula)]:
             return false

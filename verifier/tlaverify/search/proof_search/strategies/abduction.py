@@ -49,7 +49,7 @@ def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
     other_cases = {h.statement for h in problem.obligation.hidden if h.name.startswith("<")}
     other_cases -= {h.statement for h in helpful_steps(problem.obligation)}
     known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
-    terms = islice(_expanded([goal, *known], definitions), _MAX_TERMS)
+    terms = islice(_walk_expanded([goal, *known], definitions), _MAX_TERMS)
     found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
     new = [c for c in found if c not in (goal, head_unfolded(goal, definitions), *known)]
     conditions = new[:_MAX_CONDITIONS]
@@ -59,7 +59,7 @@ def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
         yield with_qed(problem.step(1, _for_all_values(condition, problem)))
 
 
-def _expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term]:
+def _walk_expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term]:
     """Yield the subterms breadth first, including the subterms of non-recursive definitions."""
     for term in terms:  # grows during the iteration
         yield term

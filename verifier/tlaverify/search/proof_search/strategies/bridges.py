@@ -30,7 +30,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     if claim is None or not stated:
         return
     starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
-    if (enabled := _enabled(goal := claim.other[0])) is not None:
+    if (enabled := _find_enabling_condition(goal := claim.other[0])) is not None:
         # if the action stays enabled, a theorem leads to a state in which it is not
         pairs = [(enabled, after) for after in (*starts, *map(negation, ends))]
     elif (own := leads_to_operands(goal, "<>")) is not None:
@@ -48,7 +48,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
         yield with_qed(*numbered([*steps]))
 
 
-def _enabled(goal: Term) -> Term | None:
+def _find_enabling_condition(goal: Term) -> Term | None:
     r"""Return the enabling condition E of a fairness goal, or of ``[]<>~E \/ []<>A`` in an INSTANCE."""
     if is_builtin_of(goal, ("WF_", "SF_")):
         return builtin("ENABLED", fair_step(goal))

@@ -31,7 +31,9 @@ def generalised(
     """
     results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
     implied = [t for t in results if is_builtin(t, "=>")]
-    pairs = list(dict.fromkeys(_compared((*(t.args[0] for t in implied), *steps), definitions)))
+    pairs = list(
+        dict.fromkeys(_find_compared_variables((*(t.args[0] for t in implied), *steps), definitions))
+    )
     one = Num(1)
     for before in (False, True):
         found: dict[Term, None] = {}
@@ -49,7 +51,9 @@ def generalised(
             yield tuple(islice(found, _MAX_CANDIDATES))
 
 
-def _compared(formulas: Iterable[Term], definitions: Definitions) -> Iterator[tuple[Term, Term]]:
+def _find_compared_variables(
+    formulas: Iterable[Term], definitions: Definitions
+) -> Iterator[tuple[Term, Term]]:
     """The variables that are compared with constant terms, each with this term; definitions are expanded."""
     todo, seen = list(formulas), set[Symbol]()
     for formula in todo:  # the loop appends to the list

@@ -153,7 +153,7 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         holds = replace_symbols(implication(others, goal), own)
         if not finite:
             for claim in _claim_over(variable, unfold_head(fact.args[1], definitions), holds):
-                yield from dict.fromkeys((_generalised(claim, problem), claim))
+                yield from dict.fromkeys((_generalise_claim(claim, problem), claim))
             continue
         if others:  # assumptions about the whole set are usually useful for its subsets unchanged
             yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject), part)
@@ -173,7 +173,7 @@ def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     return has_rule and problem.follows((), _finite(problem, subject), _FINITENESS_SHARE)
 
 
-def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
+def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
     r"""Generalise the claim over the other constants if the induction step needs other values of them.
 
     This applies to an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``. Likewise, a

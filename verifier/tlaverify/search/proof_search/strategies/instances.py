@@ -114,10 +114,10 @@ def _conclusions(
     for pattern, (term, around) in product(_patterns(lemma), terms):
         values = match(pattern, term, lemma.variables, {})
         if values is not None and lemma.variables <= values.keys():
-            yield _closed(substitute(conjunction(lemma.conclusions), values), around)
+            yield _close_formula(substitute(conjunction(lemma.conclusions), values), around)
     for around in dict.fromkeys(around for _, around in terms if around):
         for values in _for_variable(lemma, around[-1], goal):
-            yield _closed(substitute(conjunction(lemma.conclusions), values), around)
+            yield _close_formula(substitute(conjunction(lemma.conclusions), values), around)
 
 
 def _for_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
@@ -135,7 +135,7 @@ def _for_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[
         yield from (v for v in (values, *more) if v is not None and lemma.variables <= v.keys())
 
 
-def _closed(formula: Term, around: Sequence[Bound]) -> Term:
+def _close_formula(formula: Term, around: Sequence[Bound]) -> Term:
     """Close ``formula`` under the quantifiers in ``around`` whose variables occur in it."""
     for bound in reversed(around):
         if bound.symbol in formula.free:

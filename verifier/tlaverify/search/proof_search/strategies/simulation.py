@@ -27,20 +27,20 @@ _THOROUGH_SHARE: Final = 0.02
 
 def same_name_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``[High]_w`` under an assumed action by trying the action of High with the same name."""
-    yield from _simulated(problem, {0}, _THOROUGH_SHARE)
+    yield from _find_simulated(problem, {0}, _THOROUGH_SHARE)
 
 
 def simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``[High]_w`` without a same-named action: try stuttering, then each action of High."""
-    yield from _simulated(problem, {1, 2}, _QUICK_SHARE)
+    yield from _find_simulated(problem, {1, 2}, _QUICK_SHARE)
 
 
 def thorough_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """Like ``simulation``, with a larger budget for each action."""
-    yield from _simulated(problem, {1, 2}, _THOROUGH_SHARE)
+    yield from _find_simulated(problem, {1, 2}, _THOROUGH_SHARE)
 
 
-def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[StepsProof]:
+def _find_simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[StepsProof]:
     goal = problem.obligation.goal
     if not is_builtin(goal, "[]_"):
         return
@@ -71,11 +71,11 @@ def _candidates(
     obligation = problem.obligation
     steps = (t.args[0] for t in terms_assumed(obligation) if is_builtin(t, "[]_"))
     module = problem.theorem.module
-    own = {_unqualified(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
+    own = {_drop_instance_prefix(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
 
     def rank(action: Action) -> int:
-        short = _unqualified(action.name)
-        if short == _unqualified(name):
+        short = _drop_instance_prefix(action.name)
+        if short == _drop_instance_prefix(name):
             return 0
         return 2 if short in own else 1  # an action with a namesake probably implements that one
 
@@ -86,6 +86,6 @@ def _candidates(
             yield substitute(action.formula, dict(zip(variables, chosen, strict=True)))
 
 
-def _unqualified(name: str) -> str:
+def _drop_instance_prefix(name: str) -> str:
     """The name without the prefix of an instance: ``Send`` for ``High!Send``."""
     return name.rpartition("!")[2]

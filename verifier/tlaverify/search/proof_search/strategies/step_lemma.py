@@ -28,7 +28,7 @@ def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     if claim.other or not claim.always or any(level_of(p, definitions) > Level.STATE for p in claim.always):
         return
     known, goal = known_invariants(claim, problem.facts, definitions), conjunction(claim.always)
-    for invariant, bridges in _preserved(problem, claim, known):
+    for invariant, bridges in _find_preserved(problem, claim, known):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
         first = problem.implied(claim.initially(definitions), known, invariant)
@@ -36,7 +36,7 @@ def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
         yield with_qed(*numbered([first, *respelled, problem.implied((invariant,), known, goal)]))
 
 
-def _preserved(
+def _find_preserved(
     problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]
 ) -> Iterator[tuple[Term, list[Term]]]:
     """Find the predicates that a theorem proves to be preserved, given the invariants ``known``.

@@ -37,7 +37,7 @@ class Abbreviations:
         self._patterns: Final[list[tuple[Term, Symbol, list[Symbol]]]] = []
 
     def add(self, ranking: Ranking, new_name: Callable[[str], str], write: Callable[[Term], str]) -> None:
-        for title, term in _repeated(ranking):
+        for title, term in _find_repeated(ranking):
             if len([*subterms(self.folded(term))]) >= _MIN_SIZE:
                 name, parameters = new_name(title), sorted(term.free, key=lambda symbol: symbol.name)
                 head = f"{name}({', '.join(p.name for p in parameters)})" if parameters else name
@@ -58,9 +58,11 @@ class Abbreviations:
         texts = {}
         for unit in units:
             texts[unit.identifier] = unit.statement
-            yield replace(unit, proof=unit.proof and self._expanded(unit.proof, unit.statement, texts, 1))
+            yield replace(
+                unit, proof=unit.proof and self._expand_in_proof(unit.proof, unit.statement, texts, 1)
+            )
 
-    def _expanded(self, draft: Draft, goal: str, texts: Mapping[str, str], level: int) -> Draft:
+    def _expand_in_proof(self, draft: Draft, goal: str, texts: Mapping[str, str], level: int) -> Draft:
         if isinstance(draft, ByProof) and "PTL" not in draft.facts:
             cited = (texts.get(name, "") for name in (*draft.facts, *draft.definitions))
             words, names = {*words_in(" ".join((goal, *cited)))}, []
@@ -77,7 +79,7 @@ class Abbreviations:
                 known.update(_LOCAL_DEFINITION.findall(step.statement))
             known[f"<{level}>{step.label}"] = own = goal if step.statement == "QED" else step.statement
             steps.append(
-                replace(step, proof=step.proof and self._expanded(step.proof, own, known, level + 1))
+                replace(step, proof=step.proof and self._expand_in_proof(step.proof, own, known, level + 1))
             )
         return StepsProof(tuple(steps))
 
@@ -86,7 +88,7 @@ def _is_variable(term: Term | None) -> bool:
     return isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args
 
 
-def _repeated(ranking: Ranking) -> Iterator[tuple[str, Term]]:
+def _find_repeated(ranking: Ranking) -> Iterator[tuple[str, Term]]:
     """The formulas with their preferred names, each after its parts."""
     yield "IsPending", ranking.facts[0]
     for component in ranking.components:

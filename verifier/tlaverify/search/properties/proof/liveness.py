@@ -131,7 +131,7 @@ class LivenessProof:
     def _is_action(self, k: int) -> bool:
         return mentions_next(self._facts[k], self._w.system.definitions)
 
-    def _boxed(self, k: int, formula: str) -> str:
+    def _write_always(self, k: int, formula: str) -> str:
         return f"[][{formula}]_{self._w.subscript}" if self._is_action(k) else f"[]{formula}"
 
     def _unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
@@ -143,14 +143,14 @@ class LivenessProof:
 
     def _stage(self, k: int) -> list[str]:
         """The formulas that say that the facts before fact k always hold."""
-        return [self._boxed(i, self._fact[i]) for i in self._before(k)]
+        return [self._write_always(i, self._fact[i]) for i in self._before(k)]
 
     def _impossible(self, outer: StepList, safe: str, start: str) -> Draft:
         steps, self._assumed, last = outer.inner(), outer.upcoming, len(self._facts) - 1
         self._safety = steps.add(safe, by(self._assumed, "PTL", unfold=[self._given]))
         cited = [steps.add(f"{start} => {first}", self._first_stage(steps)) for first in self._stage(1)]
         for k in range(1, last + 1):
-            claim = "FALSE" if self._fact[k] == "FALSE" else f"<>{self._boxed(k, self._fact[k])}"
+            claim = "FALSE" if self._fact[k] == "FALSE" else f"<>{self._write_always(k, self._fact[k])}"
             if k < self._first:
                 cited.append(steps.add(claim, self._later(steps, k)))
             else:
@@ -175,7 +175,7 @@ class LivenessProof:
     def _first_stage(self, outer: StepList) -> Draft:
         w, steps, ranking, claim, fact = self._w, outer.inner(), self._ranking, self._claim, self._fact[0]
         pairs = zip((claim.trigger, *claim.pending), (ranking.trigger, *ranking.pending), strict=True)
-        cited = [step for pair in pairs for step in self._simplified(steps, *pair)]
+        cited = [step for pair in pairs for step in self._remove_enabled(steps, *pair)]
         if not ranking.kept:
             return steps.qed(by(*cited, "PTL", unfold=[fact]))
         pending = [*map(self._text, ranking.pending)]
@@ -186,7 +186,7 @@ class LivenessProof:
         proof = by(w.invariance.consecution, unfold=[self._premises[0], fact])
         return steps.qed(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
 
-    def _simplified(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
+    def _remove_enabled(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
@@ -194,7 +194,7 @@ class LivenessProof:
 
     def _later(self, outer: StepList, k: int) -> Draft:
         w, steps, (formula, source) = self._w, outer.inner(), self._claim.later[k - 1]
-        cited = self._simplified(steps, formula, self._facts[k])
+        cited = self._remove_enabled(steps, formula, self._facts[k])
         unfold = [self._given, *self._unfolded_facts([k]), *w.temporal(source)]
         return steps.qed(by(self._assumed, *cited, "PTL", unfold=unfold))
 
@@ -214,9 +214,9 @@ class LivenessProof:
         if needs_finite_bounds(component):
             settled = w.name("Settled")
             call = f"{settled}({each.partition('(')[2]}"
-            steps.define((call, f"<>{self._boxed(k, each)}"))
+            steps.define((call, f"<>{self._write_always(k, each)}"))
             inner = steps.inner()
-            inner.suffices(f"<>{self._boxed(k, each)}", by("PTL", unfold=[settled]))
+            inner.suffices(f"<>{self._write_always(k, each)}", by("PTL", unfold=[settled]))
             proof = self._for_one(inner, k, component, follows, now)
             return self._for_finitely_many(
                 steps, k, component.bounds, steps.add(w.each(component.bounds, call), proof)
@@ -365,7 +365,7 @@ class LivenessProof:
         one = self._each(k, [x] if len(bounds) == 1 else [f"{x}[{i}]" for i, _ in enumerate(bounds, 1)])
         steps.define(
             (f"{every}({part})", f"\\A {x} \\in {part} : {one}"),
-            (f"{claim}({part})", f"<>{self._boxed(k, f'{every}({part})')}"),
+            (f"{claim}({part})", f"<>{self._write_always(k, f'{every}({part})')}"),
         )
         inner = steps.inner()
         none = inner.add(f"{every}({{}})", by(unfold=[every]))

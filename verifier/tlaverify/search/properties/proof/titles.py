@@ -45,10 +45,10 @@ def _sketch_line(component: Component) -> str:
         action = subject_of(component.fair.taken)
         return action and Comment.SKETCH_FAIR.format(action, "strong" if component.fair.strong else "weak")
     forms = {Position: Comment.SKETCH_POSITION, Monotone: Comment.SKETCH_MONOTONE}
-    return forms.get(type(component), Comment.SKETCH_RANK).format(_measured(component))
+    return forms.get(type(component), Comment.SKETCH_RANK).format(_name_measured(component))
 
 
-def _measured(component: Component) -> str:
+def _name_measured(component: Component) -> str:
     """The first variables or state functions of which the component speaks."""
     symbols = symbols_in(component.queue if isinstance(component, Position) else component.conclusion)
     named = (s for s in symbols if s.kind in (Kind.VARIABLE, Kind.DEFINED) and s.level is Level.STATE)
@@ -96,7 +96,7 @@ def _step_notes(title: str, part: Reduced) -> Iterator[tuple[str, str]]:
                 comment = Comment.HELPFUL.format(action) if action else Comment.KEPT.format(title)
             else:
                 forms = {Position: Comment.POSITION, Monotone: Comment.MONOTONE}
-                comment = forms.get(type(component), Comment.RANK).format(title, _measured(component))
+                comment = forms.get(type(component), Comment.RANK).format(title, _name_measured(component))
             yield _titles(component)[0], comment
     elif part.mapped:
         yield from (

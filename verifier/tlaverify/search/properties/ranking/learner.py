@@ -103,7 +103,7 @@ class RankingLearner:
                 components.append(component)
                 left &= ~self._excludes(component)
             if not left:
-                return self._shortened(replace(ranking, components=tuple(components)))
+                return self._shorten_ranking(replace(ranking, components=tuple(components)))
         return None
 
     def _start(self, ranking: Ranking) -> int:
@@ -171,7 +171,7 @@ class RankingLearner:
             )
         return self._broken[component]
 
-    def _shortened(self, ranking: Ranking) -> Ranking:
+    def _shorten_ranking(self, ranking: Ranking) -> Ranking:
         def is_valid(shorter: Ranking) -> bool:
             left = self._start(shorter)
             for component in shorter.components:
