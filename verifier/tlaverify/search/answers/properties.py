@@ -36,6 +36,7 @@ from tlaverify.search.properties.reduction import Reduced, Reducer
 _MAX_ROUNDS: Final = 4
 """How often the search starts again: with another instance, another assumption, or without the step map."""
 _SMALL_STATES: Final = 5_000
+"""This search for a violation runs in each round, and the TLC model has its own, so it stays short."""
 
 
 @dataclass

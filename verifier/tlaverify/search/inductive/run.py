@@ -69,6 +69,7 @@ T = TypeVar("T")
 _SEARCHED_STATES: Final = 5_000
 """The number of states in which false conjuncts are sought, unless the user gives another."""
 _FORMULA_WIDTH: Final = 88
+"""A formula is printed with an indentation, and should still fit into 100 columns."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
 
 

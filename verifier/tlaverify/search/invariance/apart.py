@@ -17,7 +17,9 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 
 _MAX_VARIABLES: Final = 3
+"""All sets of up to so many variables are tried, and a hint about more would not help a reader."""
 _MAX_STATES: Final = 2_000
+"""These states only improve a hint, so the exploration stays short."""
 _NUMBERS: Final = (1, 2, 3)
 _KINDS: Final = (
     (int, "such as an equation relating them"),

@@ -14,6 +14,7 @@ from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.invariance.apart import Apart, apart
 
 _MAX_STATES: Final = 5_000
+"""These states only improve a hint, so the exploration stays short."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from tlaverify.search.invariance.certify.choose_facts import with_first_facts
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 
 _BUDGET_SHARE: Final = 0.1
+"""Some steps of an unfinished proof are false, and each of them uses up this share."""
 
 
 def partial_proof(outcome: Inference, checker: ProofChecker) -> str | None:

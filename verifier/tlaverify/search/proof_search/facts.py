@@ -34,6 +34,7 @@ _COMMON_OPERATORS: Final = frozenset((
 
 
 _SAME_RELATION_WEIGHT: Final = 1.25
+"""A slight preference: the shared symbols still matter more than a shared relation."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,6 +40,7 @@ from tlaverify.search.proof_search.shapes import fair_step
 TRUE: Final = builtin("TRUE")
 FALSE: Final = builtin("FALSE")
 _MAX_LISTED: Final = 4
+"""Each listed element gets a part of its own, with its own proof."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,7 +41,9 @@ from tlaverify.search.properties.parts import TRUE, for_all, for_some, implies
 _MAX_STEPS: Final = 150
 """The number of steps of one action that are examined in each instance."""
 _MAX_ARGUMENTS: Final = 60
+"""The ways to pass parameters to an abstract action grow exponentially with their number."""
 _MAX_CONDITIONS: Final = 80
+"""Each condition is evaluated for all steps of the action."""
 
 
 @dataclass(frozen=True, slots=True)

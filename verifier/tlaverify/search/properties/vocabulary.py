@@ -27,6 +27,7 @@ ELEMENT: Final = placeholder("element")
 _MAX_BOUNDS: Final = 2
 """The number of quantified variables in one component of a ranking."""
 _MAX_TEMPLATES: Final = 400
+"""Each template is evaluated in all states of the small instances."""
 _MAX_CUMULATIVE: Final = 40
 _OTHER: Final = placeholder("m")
 _HARD: Final = ("Cardinality", "SelectSeq")

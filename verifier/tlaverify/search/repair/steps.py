@@ -17,6 +17,7 @@ from tlaverify.search.repair.workbench import Version, Workbench
 _STEP_SECONDS: Final = 10.0
 """Nominal seconds of solver work for each step."""
 _MAX_FAILED_SEARCHES: Final = 3
+"""A failed search uses its whole budget, and several failures suggest a missing lemma."""
 _DEPTH: Final = 3
 
 

@@ -24,6 +24,7 @@ from tlaverify.search.infer.problem.definedness import Definedness
 from tlaverify.search.infer.problem.dependencies import assigned_variable
 
 _MAX_CASES: Final = 20_000
+"""Each combination of values is grounded separately, so more would not fit into a circuit."""
 
 Values = Mapping[Symbol, Value]
 

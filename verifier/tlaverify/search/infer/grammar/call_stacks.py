@@ -27,6 +27,7 @@ from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.samples.sample import Sample
 
 _MAX_SHAPES: Final = 60
+"""Each shape of a stack becomes part of a formula, which must stay small enough to prove."""
 
 Shape = tuple[tuple[tuple[str, str], ...], ...]
 """For each frame, the fields that name its procedure and its return label, with their values."""

@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builti
 from tlaverify.search.infer.problem.atoms import Atom, Template
 
 _MAX_PARAMETERS: Final = 3
+"""The number of an atom's ground instances grows exponentially with its parameters."""
 
 
 def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:

@@ -14,6 +14,7 @@ from tlaverify.search.infer.learn.generalise import refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
 _MAX_REFUTATIONS: Final = 60
+"""Each refutation evaluates a clause in the samples, so one counterexample gets a limited number."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -41,8 +41,11 @@ Column: TypeAlias = dict[Value, int]
 """For each value of a term, the bits of the rows in which it has this value."""
 
 _MAX_VARIABLES: Final = 4
+"""A scope has a row for each binding, and their number grows exponentially with the variables."""
 _MAX_HELPERS: Final = 12
+"""Each helper adds literals to the scopes, and each literal is evaluated in all states."""
 _MAX_LABELS: Final = 30
+"""A term with more values than this is data, and comparing it with each would flood the literals."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -35,6 +35,7 @@ _MAX_DEPTH: Final = 5
 _MAX_VALUES: Final = 600
 """The number of values from which the shape of one path is read."""
 _MAX_TUPLE: Final = 4
+"""A longer value of fixed length is more likely an array than a tuple with different parts."""
 
 
 @dataclass(eq=False)

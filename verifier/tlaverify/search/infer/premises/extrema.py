@@ -25,6 +25,7 @@ from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 
 _MAX_COROLLARIES: Final = 6
+"""Each costs a query, and then becomes a premise of every step."""
 
 
 def extremum_corollaries(problem: Problem, prover: Prover) -> tuple[Term, ...]:

@@ -55,16 +55,24 @@ UNDEFINED: Final = (
 """The exceptions for a formula without a value in a state."""
 
 
-def _and(a: Bits, b: Bits) -> Bits:
-    return a[0] & b[0], a[1] | a[0] & b[1]
+def _and(left: Bits, right: Bits) -> Bits:
+    left_true, left_undefined = left
+    right_true, right_undefined = right
+    # As in TLC, the right side needs a value only where the left side is true.
+    return left_true & right_true, left_undefined | (left_true & right_undefined)
 
 
-def _not(a: Bits) -> Bits:
-    return ~(a[0] | a[1]), a[1]
+def _not(operand: Bits) -> Bits:
+    true, undefined = operand
+    return ~(true | undefined), undefined
 
 
-def _or(a: Bits, b: Bits) -> Bits:
-    return a[0] | b[0] & ~a[1], a[1] | b[1] & ~a[0]
+def _or(left: Bits, right: Bits) -> Bits:
+    left_true, left_undefined = left
+    right_true, right_undefined = right
+    # The right side counts only where the left side is false.
+    true = left_true | (right_true & ~left_undefined)
+    return true, left_undefined | (right_undefined & ~left_true)
 
 
 _JOINED: Final[dict[str, Callable[[Bits, Bits], Bits]]] = {

@@ -41,6 +41,7 @@ _MAX_MODEL_NUMBERS: Final = 10
 _POOR_SAMPLE: Final = 20
 """If the user's model has this many times the states of each small instance, it is searched first."""
 _ANY_LENGTH: Final = 1_000_000
+"""Stands for no limit."""
 
 
 class Violated(Exception):

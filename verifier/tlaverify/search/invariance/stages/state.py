@@ -30,7 +30,9 @@ from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 
 _FIRST_MINED: Final = 1_000_000
+"""Above the index of any atom, so that the numbers of mined lemmas differ from those."""
 _LEARNER_SECONDS: Final = 8.0
+"""Four times the learner's mean for a goal of the gallery and the research list."""
 
 
 @dataclass

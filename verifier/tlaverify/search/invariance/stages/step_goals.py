@@ -13,6 +13,7 @@ from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _EFFORT: Final = 0.5
+"""The share of the prover's budget.  These stages only guess, and the learners follow them."""
 
 
 def without_types(run: InferenceRun) -> Synthesised | None:

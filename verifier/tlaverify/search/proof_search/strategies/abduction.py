@@ -38,7 +38,9 @@ from tlaverify.search.proof_search.shapes import Definitions, head_unfolded, is_
 _MAX_CONDITIONS: Final = 12
 """The number of conditions that are tried."""
 _MAX_LEMMAS: Final = 2
+"""Each guessed lemma starts a search of its own."""
 _MAX_TERMS: Final = 2_000
+"""Expanding all definitions can give exponentially many subterms."""
 
 
 def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
