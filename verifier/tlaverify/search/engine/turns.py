@@ -213,7 +213,10 @@ def pause(cost: Cost) -> None:
 @contextmanager
 def at_most(seconds: float) -> Iterator[None]:
     """Inside the ``with``, the job gets BudgetSpent at the first pause after this many nominal seconds."""
-    coroutine = cast(_Coroutine, getcurrent())
+    coroutine = getcurrent()
+    if not isinstance(coroutine, _Coroutine):  # outside a job, nothing pauses
+        yield
+        return
     before = coroutine.deadline
     coroutine.deadline = min(before, coroutine.scheduler.spent_by(coroutine) + seconds * SECOND)
     try:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -9,7 +10,7 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import Cost, at_most, pause, without_checkpoints
+from tlaverify.search.engine.turns import BudgetSpent, Cost, at_most, pause, without_checkpoints
 from tlaverify.search.infer.learn.proof_graph import Proposal
 from tlaverify.search.infer.learn.written import lemma_of, true_definitions, written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
@@ -230,7 +231,8 @@ def with_constants_from_numerals(run: InferenceRun) -> None:
     """Like ``with_larger_constants``.  It comes before the learners, whose circuits cannot count so far."""
     if run.shared.at_numerals is None:
         run.shared.at_numerals = []
-        with at_most(run.budget * _NUMERAL_SECONDS):
+        # This limit ends only the walks.  If the whole budget is spent, the next pause says so again.
+        with suppress(BudgetSpent), at_most(run.budget * _NUMERAL_SECONDS):
             for walks in instances_at_numerals(run.problem):
                 run.shared.at_numerals.append(walks)
     for walks in run.shared.at_numerals:
