@@ -11,7 +11,7 @@ from named_problems import read_problem
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.search.infer.cti.oracle import Consecution
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 
@@ -89,7 +89,7 @@ def test_short_clauses_that_are_inductive_are_found() -> None:
     problem = read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion")
     synthesis = Synthesis(problem, STRATEGIES["short-clauses"])
     found = synthesis.run()
-    assert isinstance(found, Proposal)
+    assert isinstance(found, LemmaProposal)
     assert all(len(lemma.literals) <= 3 for lemma in found.lemmas)
     assert all(found.check(oracle) is Consecution.HOLDS for oracle in synthesis.oracles)
 

@@ -20,12 +20,12 @@ from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.graph.cells import Cell, distinct
-from tlaverify.search.graph.graph import ProofGraph, Role, Row, print_formula
+from tlaverify.search.graph.cells import CellProof, distinct
+from tlaverify.search.graph.graph import GraphRow, ProofGraph, Role, print_formula
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.graph.nesting import nested
-from tlaverify.search.graph.outline import Induction, Outline, StepLemma
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.outline import InductionLemmas, Outline, StepLemma
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import list_words
 from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
 from tlaverify.search.invariance.certify.plan import THEOREMS, Conjunct
@@ -169,7 +169,7 @@ class _Entry:
         self._definitions[name] = ModuleUnit("", name, text, comment=comment)
         return name
 
-    def _add_rows(self) -> tuple[Induction, tuple[str, ...]]:
+    def _add_rows(self) -> tuple[InductionLemmas, tuple[str, ...]]:
         """Add the conjuncts and the step goals.  Returns their induction, and the rows of the goals."""
         builder, invariant, outline = self._builder, self._plan.invariant, self._outline
         own = {fact.statement for fact in self._plan.problem.system.module.assumes}
@@ -178,7 +178,7 @@ class _Entry:
         )
         if restrictions not in outline.inductions:
             whole, initiation, consecution = map(outline.take_name, THEOREMS[:3])
-            outline.inductions[restrictions] = Induction(whole, initiation, consecution)
+            outline.inductions[restrictions] = InductionLemmas(whole, initiation, consecution)
         induction = outline.inductions[restrictions]
         self._names[builder.whole] = induction.name
         self._names[builder.initiation] = induction.initiation
@@ -201,12 +201,12 @@ class _Entry:
         induction.stuttering = ByProof((*old.facts, *new.facts), (*old.definitions, *new.definitions))
         return induction, roots
 
-    def _build_row(self, conjunct: Conjunct, restrictions: frozenset[Term]) -> Row:
+    def _build_row(self, conjunct: Conjunct, restrictions: frozenset[Term]) -> GraphRow:
         initiation, consecution = self._builder.export_cells(conjunct)
         if initiation is None:
             consecution = consecution.expand(self._abbreviations)
         unit = self._definitions.get(self._rename(conjunct.name), ModuleUnit("", "", ""))
-        return Row(
+        return GraphRow(
             formula=self._simpler.get(conjunct.formula, conjunct.formula),
             role=self._find_role(conjunct) if initiation else Role.STEP_GOAL,
             definition=unit.statement,
@@ -216,7 +216,7 @@ class _Entry:
             comment=unit.comment,
         )
 
-    def _add_step_lemma(self, induction: Induction, title: str) -> str:
+    def _add_step_lemma(self, induction: InductionLemmas, title: str) -> str:
         name = self._outline.take_name(f"{title}Steps")
         goals = distinct(self._rename(goal.name) for goal in self._plan.step_goals)
         proof = self._builder.prove_stuttering()
@@ -252,7 +252,7 @@ class _Entry:
                 yield names[reason.lemma], invariant.goal.name, reason.action
 
 
-def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: Trials) -> dict[Term, Term]:
+def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dict[Term, Term]:
     """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
     found: dict[Term, Term] = {}
     for attempt in attempts:
@@ -278,12 +278,14 @@ def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: Trials) -> dict[Te
     return found
 
 
-def _claim_equivalence(builder: ProofBuilder, lemma: Conjunct, new: Term) -> Cell:
+def _claim_equivalence(builder: ProofBuilder, lemma: Conjunct, new: Term) -> CellProof:
     invariant, system = builder.plan.invariant, builder.plan.problem.system
     if lemma is invariant.goal:  # the steps of a temporal proof use it without the types
-        return Cell(print_formula(builtin("<=>", new, lemma.formula), system, ONE_LINE), in_next_state=False)
+        return CellProof(
+            print_formula(builtin("<=>", new, lemma.formula), system, ONE_LINE), in_next_state=False
+        )
     # Solvers often miss the number for which the old lemma implies the new one.
     has_numbers = any(is_builtin_of(term, NUMBERS) for term in subterms(lemma.formula))
     claim = print_formula(builtin("=>" if has_numbers else "<=>", new, lemma.formula), system, ONE_LINE)
     proof = ByProof(tuple(builder.assumed), tuple(builder.unfolded([invariant.types, lemma])))
-    return Cell(f"({claim})", (invariant.types.name,), proof=proof, in_next_state=False)
+    return CellProof(f"({claim})", (invariant.types.name,), proof=proof, in_next_state=False)

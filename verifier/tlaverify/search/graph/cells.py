@@ -16,7 +16,7 @@ AND: Final = " /\\ "
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class CellProof:
     r"""The step ``premises /\ action /\ primed' => conjunct'`` with its proof.
 
     premises, primed  the names of the conjuncts that it assumes in the first and in the next state.
@@ -30,7 +30,7 @@ class Cell:
     action: str = ""
     primed: tuple[str, ...] = ()
     proof: Draft = OBVIOUS
-    cases: tuple[Cell, ...] = ()
+    cases: tuple[CellProof, ...] = ()
     in_next_state: bool = True
 
     @property
@@ -83,13 +83,13 @@ class Cell:
         names = (*self.premises, *self.primed, *self.cited_conjuncts)
         return distinct(name for name in names if name != self.conjunct)
 
-    def split(self, cases: Iterable[Cell], definitions: tuple[str, ...]) -> Cell:
+    def split(self, cases: Iterable[CellProof], definitions: tuple[str, ...]) -> CellProof:
         """Prove the cell by cases.  ``definitions`` turn Next into the disjunction of their actions."""
         cases = tuple(cases)
         labels = tuple(f"<2>{number}" for number in range(1, len(cases) + 1))
         return replace(self, cases=cases, proof=ByProof(labels, definitions))
 
-    def rename(self, names: Mapping[str, str]) -> Cell:
+    def rename(self, names: Mapping[str, str]) -> CellProof:
         """Replace names.  A premise or citation whose new name is empty is dropped."""
         labels = {f"<1>{old}": new and f"<1>{new}" for old, new in names.items()}
         return replace(
@@ -101,7 +101,7 @@ class Cell:
             cases=tuple(case.rename(names) for case in self.cases),
         )
 
-    def assume_cited(self, conjuncts: Collection[str]) -> Cell:
+    def assume_cited(self, conjuncts: Collection[str]) -> CellProof:
         """Assume these conjuncts in the next state, instead of citing their steps."""
         return replace(
             self,
@@ -110,7 +110,7 @@ class Cell:
             cases=tuple(case.assume_cited(conjuncts) for case in self.cases),
         )
 
-    def expand(self, definitions: Collection[str]) -> Cell:
+    def expand(self, definitions: Collection[str]) -> CellProof:
         """Let each leaf expand these definitions, too, except for the QED of the cases."""
         if self.cases:
             return replace(self, cases=tuple(case.expand(definitions) for case in self.cases))
@@ -121,14 +121,14 @@ class Cell:
         }
         return self.replace_proofs(longer, "")
 
-    def replace_proofs(self, proofs: Mapping[str, Draft], step: str) -> Cell:
+    def replace_proofs(self, proofs: Mapping[str, Draft], step: str) -> CellProof:
         """Take over the proofs, which are given by the ids of steps.  ``step`` is this cell's id."""
         if not self.cases or step in proofs:
             return replace(self, proof=replaced(self.proof, proofs, step), cases=())
         cases = (case.replace_proofs(proofs, f"{step}!<2>{n}") for n, case in enumerate(self.cases, 1))
         return replace(self, proof=proofs.get(f"{step}!<2>QED", self.proof), cases=tuple(cases))
 
-    def drop_premises(self, idle: Mapping[str, Set[str]], step: str) -> Cell:
+    def drop_premises(self, idle: Mapping[str, Set[str]], step: str) -> CellProof:
         """Drop premises such as ``A`` or ``A'``, which are given by step ids.  ``step`` is this cell's id."""
         if not self.cases:
             dropped = idle.get(step, frozenset())

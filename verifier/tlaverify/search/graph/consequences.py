@@ -10,10 +10,10 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
-from tlaverify.search.graph.cells import Cell
+from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph, Role
-from tlaverify.search.graph.outline import Induction, Outline
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.outline import InductionLemmas, Outline
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import list_members, list_words, write_context
 from tlaverify.solvers.minimal import minimal
 
@@ -28,7 +28,7 @@ def has_overlapping_lemmas(graph: ProofGraph, outline: Outline) -> bool:
     return len(outline.theorems) > 1 and len(graph.conjuncts) <= _MAX_CONJUNCTS
 
 
-def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Each search takes just the types that it needs, but the module should prove them once."""
     if len(outline.inductions) != 1:
         return
@@ -38,12 +38,12 @@ def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: Trials) -> No
         cell = graph.rows[strong].consecution
         if weak in (*cell.primed, *cell.cited_conjuncts):  # the proof would be circular
             continue
-        claim = Cell(weak, (strong,), proof=ByProof((), (strong, weak)), in_next_state=False)
+        claim = CellProof(weak, (strong,), proof=ByProof((), (strong, weak)), in_next_state=False)
         if all(trials.try_cells(write_context(graph, outline), [claim])):
             graph.subsume(weak, strong)
 
 
-def drop_implied_lemmas(graph: ProofGraph, outline: Outline, trials: Trials, goals: bool) -> None:
+def drop_implied_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials, goals: bool) -> None:
     """Replace a lemma by those that imply it.
 
     goals  whether to do that for the goals, too.  They stay, as consequences that no cell assumes.
@@ -60,16 +60,16 @@ def drop_implied_lemmas(graph: ProofGraph, outline: Outline, trials: Trials, goa
             continue
         if given := _replace_conjunct(graph, outline, trials, name):
             proof = ByProof((), graph.list_definitions([*given, name]))
-            graph.update([Cell(name, primed=given, proof=proof)])
+            graph.update([CellProof(name, primed=given, proof=proof)])
 
 
-def can_change_premise(cells: Sequence[Cell], name: str) -> bool:
+def can_change_premise(cells: Sequence[CellProof], name: str) -> bool:
     """Whether each cell is a single BY that assumes the conjunct only in the first state."""
     return all(cell.is_leaf and name not in (*cell.primed, *cell.cited_conjuncts) for cell in cells)
 
 
 def _replace_conjunct(
-    graph: ProofGraph, outline: Outline, trials: Trials, name: str
+    graph: ProofGraph, outline: Outline, trials: CellTrials, name: str
 ) -> tuple[str, ...] | None:
     """Let the other cells assume lemmas that imply the conjunct.  Returns those and the types, or None."""
     users = graph.find_users(name)
@@ -80,7 +80,7 @@ def _replace_conjunct(
     def find_sufficient(needed: list[str], untested: list[str]) -> tuple[str, ...] | None:
         given = (*types, *needed, *untested)
         proof = ByProof((), graph.list_definitions([*given, name]))
-        claim = Cell(name, given, proof=proof, in_next_state=False)
+        claim = CellProof(name, given, proof=proof, in_next_state=False)
         return given if all(trials.try_cells(context, [claim], hard)) else None
 
     others = [other for other in graph.select(Role.LEMMA) if other != name]
@@ -113,7 +113,7 @@ def derive_goals(graph: ProofGraph, outline: Outline) -> None:
             _drop_idle_facts(graph, outline, homes[0])
 
 
-def _drop_idle_facts(graph: ProofGraph, outline: Outline, induction: Induction) -> None:
+def _drop_idle_facts(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> None:
     """Let the stuttering step cite only facts that a member of the invariant still needs."""
     cells = (graph.rows[name].consecution for name in list_members(graph, outline, induction))
     needed = {fact for cell in cells for fact in cell.citations.facts}
@@ -122,13 +122,13 @@ def _drop_idle_facts(graph: ProofGraph, outline: Outline, induction: Induction) 
     induction.stuttering = ByProof(facts, definitions)
 
 
-def _add_derivation(unit: ModuleUnit, whole: str, cell: Cell) -> ModuleUnit | None:
+def _add_derivation(unit: ModuleUnit, whole: str, cell: CellProof) -> ModuleUnit | None:
     """The theorem with the step ``IndInv => P``; None unless P is used only in steps ``IndInv => Q``."""
     if not isinstance(unit.proof, StepsProof):
         return None
     cited = cell.citations
     proof = ByProof(cited.facts, (whole, *cited.definitions))
-    own = Cell(cell.conjunct, (whole,), proof=proof, in_next_state=False).as_step()
+    own = CellProof(cell.conjunct, (whole,), proof=proof, in_next_state=False).as_step()
     first, *rest = unit.proof.steps
     if first.statement == own.statement and len(rest) == 1:
         return replace(unit, proof=StepsProof((replace(first, proof=proof), *rest)))

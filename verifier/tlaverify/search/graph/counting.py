@@ -23,7 +23,7 @@ from tlaverify.search.engine.effort import ALL_PASSES, FIRST_PASSES
 from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import replace_leaves
 from tlaverify.search.infer.problem.counting import counts_state
 from tlaverify.search.infer.problem.fresh_names import unused_name
@@ -32,7 +32,7 @@ _MAX_FAILURES: Final = 2
 """After this many steps have failed with the whole portfolio, the others get only its first passes."""
 
 
-def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Change the steps of the inductions that count a set in the state, if they stay proved."""
     if "FiniteSetTheorems" not in outline.extends:
         return

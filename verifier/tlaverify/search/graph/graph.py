@@ -16,7 +16,7 @@ from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.cells import Cell, distinct
+from tlaverify.search.graph.cells import CellProof, distinct
 from tlaverify.search.graph.nesting import with_quantifiers_in_line
 from tlaverify.search.infer.clauses.simplify import NUMBERS, clause_of
 
@@ -32,7 +32,7 @@ class Role(IntEnum):
 
 
 @dataclass
-class Row:
+class GraphRow:
     """A conjunct and its cells.
 
     definition    the text that defines its name; empty if the module has it already.
@@ -43,8 +43,8 @@ class Row:
     formula: Term
     role: Role
     definition: str
-    initiation: Cell | None
-    consecution: Cell
+    initiation: CellProof | None
+    consecution: CellProof
     restrictions: frozenset[Term] = frozenset()
     comment: str = ""
 
@@ -64,11 +64,11 @@ class ProofGraph:
 
     def __init__(self, system: TransitionSystem) -> None:
         self.system: Final = system
-        self.rows: dict[str, Row] = {}
+        self.rows: dict[str, GraphRow] = {}
         self.reasons: dict[tuple[str, str], str] = {}
         self.replaced: Final[dict[str, str]] = {}
 
-    def add(self, row: Row) -> None:
+    def add(self, row: GraphRow) -> None:
         """Add a conjunct.  Of two proofs, the one that assumes less serves the users of both."""
         known = self.rows.setdefault(row.consecution.conjunct, row)
         known.role = max(known.role, row.role)
@@ -107,7 +107,7 @@ class ProofGraph:
             ]
         return [name for name in self.rows if name in reached]
 
-    def find_users(self, name: str) -> list[Cell]:
+    def find_users(self, name: str) -> list[CellProof]:
         """The consecution cells of the other rows that depend on the conjunct."""
         return [row.consecution for row in self.rows.values() if name in row.dependencies]
 
@@ -116,7 +116,7 @@ class ProofGraph:
         cells = filter(None, (self.rows[name].initiation for name in names))
         return distinct(name for cell in cells for name in cell.citations.definitions)
 
-    def exchange_premise(self, cell: Cell, old: str, new: Sequence[str]) -> Cell:
+    def exchange_premise(self, cell: CellProof, old: str, new: Sequence[str]) -> CellProof:
         """Return a leaf cell with these conjuncts in place of the premise ``old``."""
         premises: list[str] = []
         for premise in cell.premises:
@@ -126,7 +126,7 @@ class ProofGraph:
         cell = replace(cell, premises=distinct(premises), proof=proof)
         return cell if old in new else cell.rename({old: ""})
 
-    def update(self, cells: Iterable[Cell]) -> None:
+    def update(self, cells: Iterable[CellProof]) -> None:
         """Replace consecution cells."""
         for cell in cells:
             self.rows[cell.conjunct].consecution = cell
@@ -173,6 +173,6 @@ def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 
     return with_quantifiers_in_line(show(formula, width, names=NamesAt(system.module.scope)))
 
 
-def _count_demands(row: Row) -> tuple[int, ...]:
+def _count_demands(row: GraphRow) -> tuple[int, ...]:
     cell = row.consecution
     return len(row.restrictions), len(cell.primed), len(cell.cited_conjuncts), len(cell.premises)

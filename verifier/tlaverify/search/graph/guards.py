@@ -23,14 +23,14 @@ from tlaverify.search.graph.consequences import can_change_premise, has_overlapp
 from tlaverify.search.graph.graph import ProofGraph, print_formula
 from tlaverify.search.graph.names import lemma_titles, name_lemma
 from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_context
 from tlaverify.search.infer.clauses.simplify import clause_of
 
 _ELEMENT: Final = placeholder("element")
 
 
-def use_common_guard(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def use_common_guard(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Restate each lemma that lacks the guard, if all cells can be proved with its new form."""
     if not has_overlapping_lemmas(graph, outline):
         return
@@ -78,7 +78,9 @@ def with_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
     return forall(bounds, builtin("=>", conjunction(given), result)) if guards else None
 
 
-def _try_restating(graph: ProofGraph, outline: Outline, trials: Trials, lemma: str, formula: Term) -> None:
+def _try_restating(
+    graph: ProofGraph, outline: Outline, trials: CellTrials, lemma: str, formula: Term
+) -> None:
     row = graph.rows[lemma]
     cells = [row.consecution, *graph.find_users(lemma)]
     if row.initiation is None or not can_change_premise(cells, lemma):

@@ -33,7 +33,7 @@ from tlaverify.search.engine.effort import FIRST_PASSES, Effort
 from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import STUTTERING, replace_leaves
 from tlaverify.solvers.schedule.result import Result
 
@@ -53,7 +53,7 @@ A proof should not take much longer to shorten than to find, and one hard step s
 """
 
 
-def minimise_steps(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Shorten all steps in rounds, so that the workers share the trials and the steps share the budget."""
     for row in graph.rows.values():
         cell = row.consecution
@@ -80,7 +80,7 @@ def minimise_steps(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
     graph.remove_unused_lemmas()
 
 
-def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Remove the definitions that only a dropped conjunct has used.  This needs no solver."""
     proofs = {o.step: _Step(o, leaf, graph, outline).proof for o, leaf in trials.list_leaves(graph, outline)}
     replace_leaves(graph, outline, proofs, {})

@@ -26,7 +26,7 @@ class SystemText:
 
 
 @dataclass
-class Induction:
+class InductionLemmas:
     """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
 
     roots       rows of the graph.  The invariant has all conjuncts that they reach.
@@ -44,7 +44,7 @@ class Induction:
 class StepLemma:
     """The lemma that each step from a state of the invariant satisfies these step goals."""
 
-    induction: Induction
+    induction: InductionLemmas
     goals: tuple[str, ...]
     stuttering: ByProof
 
@@ -76,7 +76,7 @@ class Outline:
     assumptions: dict[str, ModuleUnit] = field(default_factory=dict)
     above: dict[str, ModuleUnit] = field(default_factory=dict)
     below: dict[str, ModuleUnit] = field(default_factory=dict)
-    inductions: dict[frozenset[Term], Induction] = field(default_factory=dict)
+    inductions: dict[frozenset[Term], InductionLemmas] = field(default_factory=dict)
     step_lemmas: dict[str, StepLemma] = field(default_factory=dict)
     theorems: dict[str, tuple[str, ...]] = field(default_factory=dict)
     facts: dict[str, Term] = field(default_factory=dict)

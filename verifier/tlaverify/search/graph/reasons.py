@@ -12,10 +12,10 @@ from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.search.graph.cells import Cell
+from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_context
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 
@@ -23,7 +23,7 @@ _MAX_TRIALS: Final = 30
 """Each trial reads the module again.  The comments of further lemmas name no action."""
 
 
-def explain_lemmas(graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+def explain_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Complete ``graph.reasons``, and give each lemma a comment."""
     search = _ActionSearch(graph, outline, trials)
     targets = [*graph.select(Role.GOAL, Role.TYPES), *graph.select(Role.STEP_GOAL)]
@@ -56,12 +56,12 @@ def _note_reason(graph: ProofGraph, lemma: str, target: str, action: str) -> Non
 
 
 class _ActionSearch:
-    def __init__(self, graph: ProofGraph, outline: Outline, trials: Trials) -> None:
+    def __init__(self, graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
         self._graph, self._outline, self._trials = graph, outline, trials
         self._trials_left = _MAX_TRIALS
         self._too_hard: Final[set[str]] = set()
 
-    def find(self, lemma: str, cell: Cell) -> str:
+    def find(self, lemma: str, cell: CellProof) -> str:
         """An action for which the cell needs the lemma; empty if none is found."""
         if not self._trials_left or cell.conjunct in self._too_hard or not self._graph.rows[lemma].definition:
             return ""
@@ -79,7 +79,7 @@ class _ActionSearch:
             break
         return ""
 
-    def _split(self, cell: Cell) -> Iterator[tuple[str, Cell]]:
+    def _split(self, cell: CellProof) -> Iterator[tuple[str, CellProof]]:
         """The name and the cell of each action that may break the conjunct."""
         if cell.is_consequence or not (cell.is_leaf or cell.cases):
             return

@@ -12,7 +12,7 @@ from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
-from tlaverify.search.graph.cells import Cell
+from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.writer import find_repeated_cells, write_proof
@@ -20,7 +20,7 @@ from tlaverify.solvers.schedule.result import Result
 
 
 @dataclass(frozen=True, slots=True)
-class Trials:
+class CellTrials:
     """``read`` elaborates a text of the proof module.  ``status`` may raise KeyboardInterrupt."""
 
     checker: Checker
@@ -37,7 +37,7 @@ class Trials:
         return all(result.proved for result in self.run(obligations, effort))
 
     def try_cells(
-        self, context: ProofModule, cells: Sequence[Cell], hard: Set[str] = frozenset()
+        self, context: ProofModule, cells: Sequence[CellProof], hard: Set[str] = frozenset()
     ) -> Iterator[bool]:
         """Whether the first passes prove each cell at the end of the module.  They run on demand.
 

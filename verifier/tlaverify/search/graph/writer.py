@@ -10,9 +10,9 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import numbered, renamed_proof, words_in
-from tlaverify.search.graph.cells import AND, Cell, join_steps
+from tlaverify.search.graph.cells import AND, CellProof, join_steps
 from tlaverify.search.graph.graph import ProofGraph, Role
-from tlaverify.search.graph.outline import Induction, Outline
+from tlaverify.search.graph.outline import InductionLemmas, Outline
 
 STUTTERING: Final = "0"
 """The label of the stuttering step, which no conjunct can have as its name."""
@@ -54,7 +54,7 @@ def replace_leaves(
     def find_id(theorem: str, label: str) -> str:
         return f"{outline.name}!{theorem}!<1>{label}"
 
-    def change(cell: Cell, theorem: str) -> Cell:
+    def change(cell: CellProof, theorem: str) -> CellProof:
         step = find_id(theorem, cell.conjunct)
         return cell.replace_proofs(proofs, step).drop_premises(idle, step)
 
@@ -85,7 +85,7 @@ def find_repeated_cells(graph: ProofGraph, outline: Outline) -> set[str]:
     return repeated
 
 
-def list_members(graph: ProofGraph, outline: Outline, induction: Induction) -> list[str]:
+def list_members(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> list[str]:
     """The conjuncts of an induction's invariant.  A step comes before the steps that cite it."""
     reached = (name for name in graph.reach(induction.roots) if name not in outline.derived)
     rows = {name: graph.rows[name] for name in reached if graph.rows[name].role is not Role.STEP_GOAL}
@@ -109,7 +109,7 @@ def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]
     yield from outline.above.values()
 
 
-def _write_induction(graph: ProofGraph, outline: Outline, induction: Induction) -> Iterator[ModuleUnit]:
+def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> Iterator[ModuleUnit]:
     whole, system = induction.name, outline.system
     names = list_members(graph, outline, induction)
     rows = [graph.rows[name] for name in names]
@@ -119,7 +119,7 @@ def _write_induction(graph: ProofGraph, outline: Outline, induction: Induction) 
     yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
 
     # Stuttering comes first, so that the steps that a repair appends are numbered in order.
-    stuttering = Cell(whole, (whole,), system.unchanged, proof=induction.stuttering)
+    stuttering = CellProof(whole, (whole,), system.unchanged, proof=induction.stuttering)
     steps = [stuttering.as_step(STUTTERING), *(row.consecution.as_step() for row in rows)]
     claim = replace(stuttering, action=system.step)
     yield ModuleUnit("LEMMA", induction.consecution, claim.statement, join_steps(steps, [whole]))
@@ -129,7 +129,7 @@ def _write_step_lemma(graph: ProofGraph, outline: Outline, name: str) -> ModuleU
     lemma = outline.step_lemmas[name]
     whole = lemma.induction.name
     cells = [graph.rows[goal].consecution for goal in lemma.goals]
-    claim = Cell(AND.join(lemma.goals), (whole,), outline.system.step, in_next_state=False)
+    claim = CellProof(AND.join(lemma.goals), (whole,), outline.system.step, in_next_state=False)
     stuttering = replace(claim, action=outline.system.unchanged, proof=lemma.stuttering)
     steps = [stuttering.as_step(STUTTERING), *(cell.as_step() for cell in cells)]
     facts = [lemma.induction.consecution] if any(cell.primed for cell in cells) else []

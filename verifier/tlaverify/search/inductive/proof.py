@@ -26,7 +26,7 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.term import Level, Term, builtin
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.cells import Cell, join_steps
+from tlaverify.search.graph.cells import CellProof, join_steps
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.table import Column
 from tlaverify.search.infer.problem.counting import without_counting
@@ -127,12 +127,12 @@ class CellProofBuilder(ProofBuilder):
             return self.statement(CellKey(self.whole, key.column), [self.whole])
         if column.kind == "init":
             return f"{self.operand(self._system.init)} => {key.conjunct}"
-        return Cell(key.conjunct, tuple(premises), self._step(key.column)).statement
+        return CellProof(key.conjunct, tuple(premises), self._step(key.column)).statement
 
     def _claim(self, key: CellKey) -> str:
         cell = self._cells[key]
         if cell.implied_by:
-            return Cell(key.conjunct, primed=cell.implied_by).statement
+            return CellProof(key.conjunct, primed=cell.implied_by).statement
         return self.statement(key, cell.premises)
 
     def _step(self, column: int) -> str:
@@ -211,7 +211,7 @@ class CellProofBuilder(ProofBuilder):
         primed = dict.fromkeys(other for key in numbers for other in self._cells[key].implied_by)
         used = {premise for key in numbers for premise in self._cells[key].premises}
         premises = tuple(other for other in self._conjuncts if other in used)
-        statement = Cell(conjunct, premises, step, tuple(primed)).statement
+        statement = CellProof(conjunct, premises, step, tuple(primed)).statement
         return self._own(name, statement, proof)
 
     def _cell(self, key: CellKey) -> Draft:

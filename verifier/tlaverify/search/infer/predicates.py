@@ -14,7 +14,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import statement
-from tlaverify.search.infer.learn.proof_graph import Proposal, has_cti
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, has_cti
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
@@ -44,7 +44,7 @@ def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Ter
         found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _MAX_WORK_SHARE).run()
     except (DiagnosticError, Violated):
         return
-    if isinstance(found, Proposal):
+    if isinstance(found, LemmaProposal):
         yield from (statement(lemma, system.module.scope.names) for lemma in found.lemmas)
 
 
@@ -60,7 +60,7 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
             Synthesis(problem, strategy, space=space),
         )
         inductive = {_extract_formula(x): x for x in synthesis.state.lemmas}
-        if not isinstance(found := synthesis.run(proved=lambda _: True), Proposal):
+        if not isinstance(found := synthesis.run(proved=lambda _: True), LemmaProposal):
             return ()
     except (DiagnosticError, Violated):
         return ()

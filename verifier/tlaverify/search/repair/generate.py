@@ -32,7 +32,7 @@ from tlaverify.search.graph.guards import use_common_guard
 from tlaverify.search.graph.minimise import drop_unreached_definitions, minimise_steps
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.reasons import explain_lemmas
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_proof
 from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Synthesised
@@ -171,7 +171,7 @@ def _write_from_graph(
     return None
 
 
-def _shorten(graph: ProofGraph, outline: Outline, trials: Trials, is_final: bool, restate: bool) -> None:
+def _shorten(graph: ProofGraph, outline: Outline, trials: CellTrials, is_final: bool, restate: bool) -> None:
     """``restate``: whether to make the changes that a later theorem may not survive."""
     outline.drop_repeated_assumptions()
     drop_weaker_types(graph, outline, trials)

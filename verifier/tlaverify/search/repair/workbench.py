@@ -20,7 +20,7 @@ from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.outline import step_names
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.effort import FIRST_PASSES
-from tlaverify.search.graph.trials import Trials
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.repair.statements import Provable, substeps
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
@@ -119,7 +119,7 @@ class Workbench:
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
         self._quick: Final = FIRST_PASSES.apply(prover.options)
         self._checker: Final = Checker(prover)
-        self.trials: Final = Trials(self._checker, lambda text: self.read(text).snapshot, status)
+        self.trials: Final = CellTrials(self._checker, lambda text: self.read(text).snapshot, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
         return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))

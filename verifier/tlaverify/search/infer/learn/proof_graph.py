@@ -18,7 +18,7 @@ _MAX_MINIMISED: Final = 30
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class LemmaProposal:
     """Lemmas that make a goal inductive in small instances, with their likely premises.
 
     lemmas  the needed lemmas, in breadth-first order from the goal.
@@ -51,7 +51,7 @@ def proof_graph(
     lemmas: Sequence[Lemma],
     proved: Sequence[Lemma] = (),
     types_of: TypesOf = lambda _: (),
-) -> Proposal:
+) -> LemmaProposal:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
 
     proved  lemmas that need no support. They are preferred.
@@ -65,10 +65,10 @@ def proof_graph(
         needs[target] = _enough(oracles, [x for x in (*new, *old, *proved) if x != target], target)
         have += [x for x in needs[target] if x not in have]
         todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
-    return Proposal(tuple(have), needs)
+    return LemmaProposal(tuple(have), needs)
 
 
-def split_by_action(oracles: Sequence[CtiOracle], graph: Proposal) -> Proposal:
+def split_by_action(oracles: Sequence[CtiOracle], graph: LemmaProposal) -> LemmaProposal:
     """The graph with the lemmas that each action needs."""
     actions = [a.closed for a in oracles[0].sample.instance.system.actions]
 
@@ -139,8 +139,8 @@ def without_ctis(
 
 
 def smaller_graph(
-    oracles: Sequence[CtiOracle], graph: Proposal, proved: Sequence[Lemma], types_of: TypesOf
-) -> Proposal:
+    oracles: Sequence[CtiOracle], graph: LemmaProposal, proved: Sequence[Lemma], types_of: TypesOf
+) -> LemmaProposal:
     """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
 
     The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.

@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.cti.oracle import CtiOracle
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 
 TYPES: Final = Lemma((), (), ())
 """Stands for the type invariant as a target."""
@@ -25,7 +25,7 @@ class Reason:
     action: str
 
 
-def reasons(oracles: Sequence[CtiOracle], graph: Proposal, goal: Term) -> list[Reason]:
+def reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> list[Reason]:
     """A reason for each dependency in the graph, if an instance has a step that shows it."""
     out = []
     for target, needs in graph.needs.items():

@@ -24,7 +24,7 @@ from tlaverify.search.infer.learn.directed import violating_state
 from tlaverify.search.infer.learn.labels import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.proof_graph import (
-    Proposal,
+    LemmaProposal,
     has_cti,
     needed_so_far,
     proof_graph,
@@ -133,11 +133,11 @@ class Synthesis:
     def run(
         self,
         rounds: float = math.inf,
-        proved: Callable[[Proposal], bool] = lambda _: False,
+        proved: Callable[[LemmaProposal], bool] = lambda _: False,
         on_round: Callable[[], None] = lambda: None,
         share: float = 0.0,
         is_late: Callable[[], bool] = lambda: False,
-    ) -> Proposal | Stop:
+    ) -> LemmaProposal | Stop:
         """Return an invariant without a CTI in any instance, or the reason for stopping.
 
         rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
@@ -176,7 +176,7 @@ class Synthesis:
         """The share of the SAT budget that has been used."""
         return sum(o.work for o in self.oracles) / (self.strategy.max_work * self.budget)
 
-    def is_inductive(self, graph: Proposal) -> bool:
+    def is_inductive(self, graph: LemmaProposal) -> bool:
         """Whether the SAT solver has shown the result of ``run`` inductive in every instance it was asked."""
         return not self._undecided and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
 
@@ -316,7 +316,7 @@ class Synthesis:
         state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 
-    def _passes_tests(self, graph: Proposal) -> bool:
+    def _passes_tests(self, graph: LemmaProposal) -> bool:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
         sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)

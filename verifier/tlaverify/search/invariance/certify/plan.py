@@ -16,7 +16,7 @@ from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.simplify import simplified
 from tlaverify.search.infer.clauses.statement import statement
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.written import definition_of, lemma_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
@@ -268,10 +268,10 @@ class ProvedConjuncts:
 
 
 def invariant_of(
-    problem: Problem, graph: Proposal | None = None, proved: ProvedConjuncts | None = None
+    problem: Problem, graph: LemmaProposal | None = None, proved: ProvedConjuncts | None = None
 ) -> Invariant:
     """The types, the goal and the lemmas of the graph, under names that are free in the module."""
-    graph, goal, proved = graph or Proposal((), {}), goal_of(problem), proved or ProvedConjuncts()
+    graph, goal, proved = graph or LemmaProposal((), {}), goal_of(problem), proved or ProvedConjuncts()
     scope = problem.system.module.scope.names
     taken = {*scope, goal.name, *proved.by_name}
     if problem.plain is not None:

@@ -32,7 +32,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.cells import AND, Cell, distinct, join_steps
+from tlaverify.search.graph.cells import AND, CellProof, distinct, join_steps
 from tlaverify.search.graph.facts.finite_sets import corollaries
 from tlaverify.search.graph.facts.helpers import Helpers, defining_equation, unexpanded
 from tlaverify.search.graph.facts.selections import SELECT_SEQ, selection_units
@@ -204,11 +204,11 @@ class ProofBuilder:
             actions=tuple(self.operand(action.closed) for action in system.actions),
         )
 
-    def export_cells(self, conjunct: Conjunct) -> tuple[Cell | None, Cell]:
+    def export_cells(self, conjunct: Conjunct) -> tuple[CellProof | None, CellProof]:
         """The initiation and the consecution for a proof graph.  They cite other cells by name."""
         labels = {f"<1>{number}": f"<1>{name}" for name, number in self._numbers.items()}
 
-        def export(cell: Cell, theorem: str) -> Cell:
+        def export(cell: CellProof, theorem: str) -> CellProof:
             step = f"{self._name}!{theorem}!<1>{self._numbers[conjunct.name]}"
             return cell.replace_proofs(self.plan.searched, step).rename(labels)
 
@@ -225,7 +225,7 @@ class ProofBuilder:
         statement = f"{self.system_text.init} => {self.whole}"
         return self._theorem(self.initiation, statement, join_steps(steps, [self.whole]))
 
-    def _build_initiation(self, conjunct: Conjunct) -> Cell:
+    def _build_initiation(self, conjunct: Conjunct) -> CellProof:
         if conjunct.corollary:
             types = self._types(conjunct)
             facts, names = [f"<1>{self._numbers[types.name]}"], self.unfolded([types, conjunct])
@@ -233,7 +233,7 @@ class ProofBuilder:
             names = [*self.definitions([self._system.init]), *self.unfolded([conjunct])]
             facts, names = self._about_quorums([conjunct.formula], names)
         proof = self._by(facts, names, StepKey("initiation", conjunct.name))
-        return Cell(conjunct.name, action=self.system_text.init, proof=proof, in_next_state=False)
+        return CellProof(conjunct.name, action=self.system_text.init, proof=proof, in_next_state=False)
 
     def _consecution_theorem(self) -> ModuleUnit:
         steps = {
@@ -241,7 +241,7 @@ class ProofBuilder:
             for name, conjunct in (self._conjuncts | self._steps).items()
         }
         conclusion = AND.join([f"{self.whole}'", *self._steps])
-        claim = Cell(conclusion, (self.whole,), self.system_text.step, in_next_state=False)
+        claim = CellProof(conclusion, (self.whole,), self.system_text.step, in_next_state=False)
         stuttering = replace(claim, action=self.system_text.unchanged, proof=self.prove_stuttering())
         steps[""] = stuttering.as_step(str(max(self._numbers.values()) + 1))
         for name, step in steps.items():
@@ -263,15 +263,15 @@ class ProofBuilder:
             return self._with_sums(ByProof((*self.assumed, *self._pragmas), names), True)
         return ByProof(self._pragmas, names)
 
-    def _build_consecution(self, conjunct: Conjunct) -> Cell:
+    def _build_consecution(self, conjunct: Conjunct) -> CellProof:
         plan, types, key = self.plan, self._types(conjunct), StepKey("consecution", conjunct.name)
         if conjunct.corollary:
             proof = self._by([], self.unfolded([types, conjunct]), key)
-            return Cell(conjunct.name, primed=(types.name,), proof=proof)
+            return CellProof(conjunct.name, primed=(types.name,), proof=proof)
         if plan.implied and conjunct is plan.invariant.goal:
             others = tuple(name for name in self._conjuncts if name != conjunct.name)
             proof = self._by([], self.unfolded(self._conjuncts.values()), key)
-            return Cell(conjunct.name, primed=others, proof=proof)
+            return CellProof(conjunct.name, primed=others, proof=proof)
         premises = self._premises(conjunct, conjunct.needs)
         cell = self._state_cell(premises, self.operand(self._system.next), conjunct)
         typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
@@ -288,11 +288,11 @@ class ProofBuilder:
     def _prove_each_state(self, states: Conjunct) -> StepsProof:
         next_, proof, steps = self.operand(self._system.next), self._by([], self._next), []
         for number, (state, successors) in enumerate(self.plan.states.items(), 1):
-            case = Cell(f"({self._line(successors)})", (f"({self._line(state)})",), next_, proof=proof)
+            case = CellProof(f"({self._line(successors)})", (f"({self._line(state)})",), next_, proof=proof)
             steps.append(case.as_step(str(number)))
         return join_steps(steps, [states.name], level=2)
 
-    def _build_cases(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[Cell]:
+    def _build_cases(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[CellProof]:
         for index, action in enumerate(self._system.actions):
             case = key._replace(case=index + 1)
             needs = conjunct.by_action[index] if conjunct.by_action else conjunct.needs
@@ -340,11 +340,11 @@ class ProofBuilder:
         """The type invariant that the conjunct's steps assume."""
         return self._conjuncts[conjunct.earlier.types] if conjunct.earlier else self.plan.invariant.types
 
-    def _state_cell(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> Cell:
+    def _state_cell(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> CellProof:
         """A cell assumes the types in the next state if it cannot cite their step, which needs lemmas."""
         types = self._types(conjunct)
         before = tuple(premise.name for premise in premises if premise.name not in self._steps)
-        cell = Cell(conjunct.name, before, action, in_next_state=conjunct.name not in self._steps)
+        cell = CellProof(conjunct.name, before, action, in_next_state=conjunct.name not in self._steps)
         if self.plan.step(StepKey("consecution", conjunct.name)).primed:
             return replace(cell, primed=before)
         if _has_premises(types) and conjunct is not types:

@@ -11,7 +11,7 @@ from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import BudgetSpent, Cost, at_most, pause, without_checkpoints
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.written import lemma_of, true_definitions, written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.solved import solve_counterexample
@@ -200,7 +200,7 @@ class _Miner:
         """The proof of the selected invariant, or else a conjunct and its failing step."""
         run, selection, prover, goal = self._run, self._selection, self._shapes.prover, self._problem.searched
         lemmas = {lemma_of(formula, run.shared.number(formula)): formula for formula in selection.lemmas}
-        plan = run.plan(self._problem, Proposal(tuple(lemmas), {}))
+        plan = run.plan(self._problem, LemmaProposal(tuple(lemmas), {}))
         invariant = plan.invariant
         names = [conjunct.name for conjunct in (invariant.goal, *invariant.lemmas)]
         plan = self._shapes.with_steps(replace(plan, invariant=invariant.with_all_premises(names)))

@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.written import lemma_of
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.certify.check import MAX_OPEN_STEPS, Checked, is_cut_short
@@ -61,7 +61,7 @@ def houdini_by_prover(
     checker = run.checker
 
     def failing(lemmas: list[Lemma]) -> list[Lemma]:
-        invariant = run.plan(problem, Proposal(tuple(lemmas), {})).invariant
+        invariant = run.plan(problem, LemmaProposal(tuple(lemmas), {})).invariant
         invariant = invariant.with_all_premises(c.name for c in invariant.conjuncts)
         plan = ProofPlan(problem, invariant, implied=not attempts or attempts[-1][1].plan.implied)
         if plan.implied:

@@ -14,7 +14,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
 from tlaverify.search.graph.facts.helpers import is_large
-from tlaverify.search.infer.learn.proof_graph import Proposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
@@ -165,7 +165,7 @@ class InferenceRun:
         """Instances of the current problem with a few states each."""
         return self.shared.space(self.problem, STRATEGIES["own-predicates"])
 
-    def plan(self, problem: Problem | None = None, graph: Proposal | None = None) -> ProofPlan:
+    def plan(self, problem: Problem | None = None, graph: LemmaProposal | None = None) -> ProofPlan:
         """Plan a proof with the graph's lemmas; by default, for the current problem without lemmas."""
         problem = problem or self.problem
         return ProofPlan(problem, invariant_of(problem, graph, self.shared.proved))

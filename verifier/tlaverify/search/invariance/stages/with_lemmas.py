@@ -22,7 +22,7 @@ from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.clauses.without_numbers import readable
 from tlaverify.search.infer.cti.refusal import NotSearched
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
-from tlaverify.search.infer.learn.proof_graph import Proposal, split_by_action
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_action
 from tlaverify.search.infer.learn.reasons import reasons
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
@@ -207,7 +207,7 @@ def search_and_prove(
         """Whether a type needs lemmas that only a later strategy can find."""
         return not strategy.reported and problem.typing.open and len(state.types) < len(problem.typing.types)
 
-    def proved(graph: Proposal) -> bool:
+    def proved(graph: LemmaProposal) -> bool:
         if lost_type():
             return True
         checked = _first_pass(_plan(run, synthesis, graph), run.checker)
@@ -229,7 +229,7 @@ def search_and_prove(
         )
 
     def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
-        plan = _plan(run, synthesis, Proposal(tuple(lemmas), {}))
+        plan = _plan(run, synthesis, LemmaProposal(tuple(lemmas), {}))
         names = {x: c.name for x, c in zip(lemmas, plan.invariant.lemmas, strict=True)}
         step = open_step(synthesis.last, names, problem.goal) if synthesis.last else None
         return Inconclusive(plan.invariant.lemmas, step, spent=spent, plan=plan)
@@ -237,7 +237,7 @@ def search_and_prove(
     run.partial = lambda: inconclusive(state.lemmas)
     pauses = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))  # for the other goals
     limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
-    graph: Proposal | Stop = Stop.PAUSED
+    graph: LemmaProposal | Stop = Stop.PAUSED
     for turn, (limit, share) in enumerate(limits):
         if sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
             pause(Cost.LONG_SEARCH)
@@ -258,7 +258,7 @@ def search_and_prove(
     return _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas))
 
 
-def _plan(run: InferenceRun, synthesis: Synthesis, graph: Proposal) -> ProofPlan:
+def _plan(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> ProofPlan:
     """Plan the proof for the whole system. Of open types, it has those on which the invariant depends."""
     typing, system, proved = synthesis.problem.typing, run.problem.system, run.shared.typing
     problem = replace(synthesis.problem, system=system)
@@ -302,7 +302,7 @@ def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
 
 
 def _prove(
-    run: InferenceRun, synthesis: Synthesis, graph: Proposal, plan: ProofPlan, first: Checked | None
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, plan: ProofPlan, first: Checked | None
 ) -> Synthesised | Inconclusive | None:
     """Check the plan with growing effort. Plan again if a related goal was proved during a pause."""
     checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
