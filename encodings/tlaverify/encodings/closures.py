@@ -7,11 +7,11 @@ largest subterms without x.  So expressions with equal subterms are equal by con
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Any
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import INT, Expr, U
-from tlaverify.kernel.dataclass import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,7 @@ these hypotheses, and nothing has used a symbol before it gets its form.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from math import prod
 from typing import Final, TypeAlias
 
@@ -21,7 +21,6 @@ from tlaverify.encodings.forms import symbolic
 from tlaverify.encodings.rules.by_form import domain_equation
 from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join
 from tlaverify.encodings.values import FunVal, SetVal, UVal, Value
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import count, islice
 from typing import Final
 
@@ -16,7 +16,6 @@ from tlaverify.encodings.shared_prefix import SharedPrefix
 from tlaverify.encodings.statement import MAX_TEXT, TooLong, assertion_of, require_short
 from tlaverify.encodings.stating import Digests, Hint, Stating, apply_hint, digest, digests_of
 from tlaverify.encodings.uninterpreted import without_values
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.lint import check_first_order
@@ -38,7 +37,7 @@ VERSION: Final = "34"
 @dataclass(frozen=True, slots=True)
 class _Strategy:
     options: FormOptions
-    splitting: Splitting = Splitting()
+    splitting: Splitting = Splitting()  # noqa: RUF009 (it is frozen)
     uninterpreted: bool = False
     numeric: bool = False
     reduced: bool = False

@@ -8,13 +8,12 @@ first needed.
 from __future__ import annotations
 
 from collections.abc import Container
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import lru_cache
 
 from tlaverify.encodings.confine import FormOptions, FormSource, Key
 from tlaverify.encodings.rules.by_form import domain_equation
 from tlaverify.encodings.sequent import OpenSequent
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin
 
 

@@ -17,12 +17,12 @@ See docs/adr/005.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from math import gcd, prod
 from typing import Any, Final, TypeAlias
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr
-from tlaverify.kernel.dataclass import dataclass
 
 _MAX_MONOMIALS: Final = 60
 _MAX_DEGREE: Final = 12

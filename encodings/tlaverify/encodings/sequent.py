@@ -7,6 +7,8 @@ constants in place of existential variables.
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
@@ -26,7 +28,6 @@ from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
 from tlaverify.kernel.branch import SKOLEM, Branch
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (

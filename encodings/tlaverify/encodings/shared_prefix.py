@@ -9,6 +9,7 @@ function of its sequent, whatever was encoded before.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final, TypeAlias
 
@@ -25,7 +26,6 @@ from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.statement import SmtAssertion, assertion_of
 from tlaverify.encodings.stating import EVERYTHING, Stating
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rules import RuleError, separate
 from tlaverify.kernel.sequent import Definition

@@ -13,12 +13,12 @@ from __future__ import annotations
 import base64
 import hashlib
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final, TypeAlias
 
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.kernel.branch import SKOLEM
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rules import separate
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term
 

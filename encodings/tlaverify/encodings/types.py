@@ -8,11 +8,10 @@ too. ``AnyT`` covers all values, so a list of types that contains it is always c
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from itertools import product
 from math import prod
 from typing import TYPE_CHECKING, Final
-
-from tlaverify.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
     from tlaverify.encodings.values import Value

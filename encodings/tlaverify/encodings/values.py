@@ -7,11 +7,11 @@ Each class is one form.  ``UVal`` is a value of unknown form.  Every other value
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import TypeAlias
 
 from tlaverify.encodings.smt import Expr
 from tlaverify.encodings.types import Type
-from tlaverify.kernel.dataclass import dataclass
 
 
 @dataclass(frozen=True, slots=True)

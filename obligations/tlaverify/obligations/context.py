@@ -9,11 +9,10 @@ own ASSUME introduced it; it is the domain of a NEW symbol; or BY or USE cites i
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import chain
 
 from tlaverify.kernel import hypotheses
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.hypotheses import Antecedent
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, New, Place, Sequent

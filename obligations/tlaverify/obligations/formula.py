@@ -9,9 +9,9 @@ sequent is a schema.
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import replace_terms, with_symbols
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (

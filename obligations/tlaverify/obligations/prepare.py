@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import forall, free_variables, fresh
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.instantiation import NotInstantiable, instantiate_schema
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.lint import check_first_order

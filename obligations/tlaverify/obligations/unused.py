@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import islice
 
 from tlaverify.kernel import hypotheses
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Hypothesis, Sequent
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import ModuleInfo

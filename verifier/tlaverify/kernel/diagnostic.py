@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Literal
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 
 Severity = Literal["error", "warning", "note"]

@@ -7,10 +7,10 @@ The elaborator produces no others.  A new operator needs a row here, a value in 
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from itertools import cycle, islice
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Level, Symbol, Term
 
 

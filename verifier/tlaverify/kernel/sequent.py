@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Protocol
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Lambda, Level, Symbol, Term
 
 
@@ -74,7 +72,7 @@ class Sequent:
     boxed: bool = False
 
 
-@dataclasses.dataclass(frozen=True, slots=True, eq=False)
+@dataclass(frozen=True, slots=True, eq=False)
 class OpenAssumption:
     """One act of assuming a statement in a proof.  Only ``kernel.hypotheses`` makes assumptions.
 
@@ -87,7 +85,7 @@ class OpenAssumption:
     persists: bool
 
 
-@dataclasses.dataclass(frozen=True, slots=True, init=False)
+@dataclass(frozen=True, slots=True, init=False)
 class Hypothesis:
     """A fact with the assumptions that it depends on.  Only the rules in ``kernel.hypotheses`` make one.
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
 from tlaverify.check.session.transcript import CheckedObligation, Transcript
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.result import Confirmation
 

@@ -5,12 +5,11 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from typing import Any, Final
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.serialise import INLINE, JsonObject, serialise
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
@@ -18,7 +18,6 @@ from tlaverify.check.session.transcript import (
     Sequents,
     Transcript,
 )
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested
 from tlaverify.report.document import INTERRUPTED, Document, next_steps

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.audit.dependencies import OpenFact
@@ -12,7 +12,6 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import ModuleRun, Run, StepFigures, Summary, TheoremRun
 from tlaverify.check.session.transcribe import step_title
 from tlaverify.check.session.transcript import CheckedModule, CheckTable, Transcript
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
 

@@ -25,13 +25,12 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import cache, lru_cache
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Literal, cast
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.verdict import Answer, Cause
 
 OptionValue = str | int | float | bool

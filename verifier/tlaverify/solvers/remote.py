@@ -9,9 +9,9 @@ from __future__ import annotations
 import itertools
 import pickle
 import weakref
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.solvers.incremental import LocalContext, Refused, SolverContext
 from tlaverify.solvers.pool import Pool, death
 from tlaverify.solvers.worker import Progress

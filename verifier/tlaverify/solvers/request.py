@@ -5,8 +5,8 @@ from __future__ import annotations
 import hashlib
 import json
 import re
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver, OptionValue
 

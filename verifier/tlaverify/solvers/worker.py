@@ -20,11 +20,11 @@ import sys
 import threading
 import traceback
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from functools import partial
 from multiprocessing.connection import Connection
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.deep import with_room_for_frames
 from tlaverify.kernel.memory import limit_address_space, resident
 

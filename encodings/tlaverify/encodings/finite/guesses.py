@@ -11,6 +11,7 @@ from all further models: if ``P(S0)`` is true, the formula is true.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from itertools import combinations, islice, product
 from typing import TYPE_CHECKING, Any, Final
 
@@ -19,7 +20,6 @@ from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.spaces import as_space
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicSet
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Bind, Binder, Symbol
 from tlaverify.models.evaluate.values import Value
 

@@ -10,6 +10,7 @@ are named after it.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import ClassVar, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
@@ -27,7 +28,6 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts, is_primed, is_symbol
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms

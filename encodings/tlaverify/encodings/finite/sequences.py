@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.symbolic import Choice, Symbolic, SymbolicFunction
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 
 if TYPE_CHECKING:

@@ -9,10 +9,9 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from dataclasses import dataclass, field
 
 from tlaverify.encodings.finite.circuit import TRUE, Lit
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate.steps import nearest
 from tlaverify.models.evaluate.values import Value
 

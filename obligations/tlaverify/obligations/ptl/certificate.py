@@ -17,9 +17,9 @@ temporal logic", 1995 (the unfolding); ADR 050.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.obligations.ptl.formula import Formula, conjuncts, implies, not_, push_negation
 
 State = tuple[Formula, ...]

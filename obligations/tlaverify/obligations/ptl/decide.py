@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import closing
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.obligations.ptl.certificate import Layer, State
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
 from tlaverify.obligations.ptl.lasso import Lasso

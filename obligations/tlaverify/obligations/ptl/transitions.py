@@ -9,10 +9,10 @@ Source: J. Li, S. Zhu, G. Pu and M. Vardi, "SAT-based explicit LTL reasoning", 2
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.obligations.ptl.certificate import State, UnfoldedFormulas
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
 

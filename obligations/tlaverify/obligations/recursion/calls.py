@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.term import (

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import fresh, fresh_like
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, ref

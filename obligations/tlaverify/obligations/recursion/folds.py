@@ -10,10 +10,10 @@ w[c] + w[x] + Sum(S \\ {c, x}) = w[x] + Sum(S \\ {x}).  Likewise ``Sum(Append(s,
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.binders import fresh
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import conjoined, every

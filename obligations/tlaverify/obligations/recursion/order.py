@@ -7,9 +7,9 @@ it does not matter how the order was chosen (``guess``).
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 

@@ -29,9 +29,9 @@ fact holds at all later instants, too (``kernel.hypotheses``).
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 from tlaverify.kernel.binders import bind, open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.persistence import Persistence, stays
 from tlaverify.kernel.sequent import Definition, Obligation, Sequent

@@ -11,8 +11,8 @@ A fact holds for every possible next state if it was proved from assumptions of 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.ptl.certificate import certificate_query
 from tlaverify.obligations.ptl.decide import Closed, decide

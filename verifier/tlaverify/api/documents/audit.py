@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from tlaverify.api.checking import CheckResult
 from tlaverify.api.documents.check import check_document, open_steps
@@ -11,7 +11,6 @@ from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import Run, TheoremRun
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.document import Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson

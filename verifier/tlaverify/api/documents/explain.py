@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
@@ -15,7 +16,6 @@ from tlaverify.explain.render.condition_text import condition_object
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, word
 from tlaverify.report.document import Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
 from tlaverify.api.gate.compare import Comparison, GateOutcome
 from tlaverify.api.gate.run import GateRun
@@ -12,7 +12,6 @@ from tlaverify.check.ledger.model import CheckLine
 from tlaverify.check.ledger.outcomes import diagnostic_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.transcript import Transcript
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import RunJson, run_document

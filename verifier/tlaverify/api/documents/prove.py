@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.api.documents.project import list_unread
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.sequent import sequent_formula
 from tlaverify.report.serialise import JsonObject

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, describe_open_step

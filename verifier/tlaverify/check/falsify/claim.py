@@ -7,9 +7,9 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref

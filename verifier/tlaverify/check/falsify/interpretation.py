@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.check.falsify.draw import Lookup
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Apply, Level, Symbol, Term
 from tlaverify.models.evaluate import compare

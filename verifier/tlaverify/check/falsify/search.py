@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import cycle
 from random import Random
 from typing import Final
@@ -13,7 +13,6 @@ from tlaverify.check.falsify.claim import TheoremClaim
 from tlaverify.check.falsify.draw import Values
 from tlaverify.check.falsify.guide import Guide
 from tlaverify.check.falsify.interpretation import ClaimMachine, SmallInterpretation
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import subterms

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 
 MAX_NAMED: Final = 6

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
@@ -17,7 +17,6 @@ from tlaverify.check.session.formulas import read_expressions
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run, TheoremRun
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 
 FORMAT = 1

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
@@ -11,7 +12,6 @@ from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.check.ledger.model import CheckLine, ModelLedger, SettingLine
 from tlaverify.check.ledger.record import assumption_records, definition_records, natural, relative_path
 from tlaverify.check.session.files import shown_path
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, conjunction, ref
 from tlaverify.language.semantics.meaning import statement_digest

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Set
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias
 
 from tlaverify.check.proofs.wrap import WIDTH, wrapped
 from tlaverify.explain.refute import Refutation
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 
 _WIDTH: Final = 96

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import accumulate
 from typing import Final
@@ -12,7 +13,6 @@ from tlaverify.check.proofs.comments import is_generated_comment
 from tlaverify.check.proofs.draft import Draft, StepsProof, lines
 from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax import ast

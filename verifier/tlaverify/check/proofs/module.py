@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from textwrap import wrap
 
 from tlaverify.check.proofs.draft import Draft, lines
 from tlaverify.check.proofs.wrap import WIDTH, wrapped
-from tlaverify.kernel.dataclass import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 import shlex
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.check.proofs.rename import renamed_text
 from tlaverify.kernel.binders import fresh, placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, children, map_children, substitute

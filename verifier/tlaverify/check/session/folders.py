@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.semantics.files import named_path
 
 

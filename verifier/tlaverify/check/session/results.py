@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import cached_property
 
 from tlaverify.check.audit.dependencies import Dependencies, OpenFact
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, word, worst
 from tlaverify.obligations.step_outline import StepOutline

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.obligations.step_outline import StepOutline
 
 

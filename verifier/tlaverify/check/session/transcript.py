@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
 from typing import Literal, TypeAlias
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.results import Summary
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.solvers.schedule.result import Confirmation, Parts

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import chain, islice, product
 from typing import Final
 
 from tlaverify.explain.counterexample.misfit import why_not_member
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 from tlaverify.models.evaluate import compare

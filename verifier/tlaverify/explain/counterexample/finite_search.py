@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
 
@@ -16,7 +16,6 @@ from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, reached
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent

@@ -11,13 +11,12 @@ A counterexample to the case is also one to the obligation.  The converse does n
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.blame import rows
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.kernel.binders import instantiate
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.hypotheses import assume, restate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import expand_call, subterms

@@ -8,12 +8,11 @@ no next value.
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Level, Symbol, Term

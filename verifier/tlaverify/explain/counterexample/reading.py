@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.action import action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
@@ -14,7 +14,6 @@ from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation

@@ -6,10 +6,10 @@ r"""Replace the universally quantified variables of a goal by constants.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from itertools import count
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.explain.layout import Layout
@@ -20,7 +21,6 @@ from tlaverify.explain.render.trace_text import (
     path_lines,
     trace_headline,
 )
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.action_taken import ActionTaken

@@ -10,7 +10,7 @@ comment says so. Nat and Int are replaced by finite intervals that contain the n
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
@@ -21,7 +21,6 @@ from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc_names import TlcNames, is_infix
 from tlaverify.kernel.binders import fresh_like, instantiate
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import PARTIAL
 from tlaverify.kernel.rewrite import children, expand_call, map_children, subterms, with_symbols

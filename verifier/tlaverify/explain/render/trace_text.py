@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from tlaverify.explain.counterexample.names import fields_in, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.itf import itf_states
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.load import library_modules

@@ -6,13 +6,12 @@ import os
 import re
 import tomllib
 from collections.abc import Callable, Mapping
-from dataclasses import fields, replace
+from dataclasses import dataclass, fields, replace
 from pathlib import Path
 from typing import Any
 
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.states.tlc.project import KEYS, settings_above
 

@@ -18,9 +18,9 @@ Source: "Specifying Systems", section 16.1.2 and table 3 (what a tuple pattern a
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from tlaverify.kernel.binders import bind, fresh
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
     Bind,

@@ -11,8 +11,8 @@ with the same name.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition, New, Sequent

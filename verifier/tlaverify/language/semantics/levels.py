@@ -7,12 +7,11 @@ checker, but applied to terms instead of parse trees.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from types import MappingProxyType
 from typing import Final
 
 from tlaverify.kernel.binders import open_let
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition

@@ -9,13 +9,12 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cache, lru_cache
 from importlib import resources
 from pathlib import Path
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, Severity, error_at
 from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place

@@ -7,10 +7,9 @@ proof step can keep the scope before it.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, Place, Sequent
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
 from tlaverify.language.semantics.table import Table

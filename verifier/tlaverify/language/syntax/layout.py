@@ -20,10 +20,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from itertools import pairwise, zip_longest
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.syntax.blank import Blanked
 from tlaverify.language.syntax.operators import (
     CANONICAL,

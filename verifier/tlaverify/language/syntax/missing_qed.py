@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.dataclass import dataclass
+from dataclasses import dataclass
+
 from tlaverify.language.syntax.steps import QED, step_level, steps_and_units
 
 

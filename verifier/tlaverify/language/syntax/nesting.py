@@ -11,8 +11,8 @@ overlap, the expression is illegal, unless both are the same left-associative op
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Expr, Span
 from tlaverify.language.syntax.operators import BY_THE_BOOK, OPERATORS, Fix, OperatorSyntax

@@ -9,10 +9,9 @@ DOMAIN is 9-9).  If SANY's ranges give another tree than the book and TLAPS, we 
 from __future__ import annotations
 
 import re
+from dataclasses import dataclass
 from enum import Enum
 from typing import Final
-
-from tlaverify.kernel.dataclass import dataclass
 
 
 class Fix(Enum):

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import hashlib
-from dataclasses import field
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Place
 

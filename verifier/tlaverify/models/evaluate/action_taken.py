@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.dataclass import dataclass
+from dataclasses import dataclass
+
 from tlaverify.models.evaluate.values import Value
 
 

@@ -6,10 +6,10 @@ Each is given by its membership test.  Finite ones can be enumerated, too.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from itertools import chain, combinations, islice, product
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.compare import MAX_SAMPLES, outside, size_of, some
 from tlaverify.models.evaluate.kleene import all_of, both, negate
@@ -110,7 +110,7 @@ class Interval(LazySet):
         return (1, -1)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # with slots, a subclass could not set attributes of its own
 class Powerset(LazySet):
     """``SUBSET base``."""
 

@@ -3,9 +3,9 @@ r"""Lazy unions, parts and images of other sets: S \cup T, S \ T, {x \in S : P},
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
 from itertools import chain
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.compare import size_of, some
 from tlaverify.models.evaluate.kleene import all_of, any_of, both, negate
@@ -117,7 +117,7 @@ class Part(LazySet):
         return compare.included(self.base, other, work)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@dataclass(frozen=True, eq=False)  # with slots, a subclass could not set attributes of its own
 class Filter(Part, Unpicklable):
     """``{x \\in base : test(x)}``."""
 
@@ -202,7 +202,7 @@ class BigUnion(LazySet):
         return BigUnion(frozenset(map(change, family)) if isinstance(family, frozenset) else family)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@dataclass(frozen=True, eq=False)  # with slots, a subclass could not set attributes of its own
 class Image(LazySet, Unpicklable):
     r"""``{call(x) : x \in sources}``, where the sources may be infinite."""
 

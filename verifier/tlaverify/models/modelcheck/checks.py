@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, builtin, is_builtin, negation
 from tlaverify.models.modelcheck.graph import ExploredGraph

@@ -9,12 +9,12 @@ The instances are in the order in which generated code evaluates the whole formu
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from functools import cache
 from itertools import product
 from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.term import (
     Apply,

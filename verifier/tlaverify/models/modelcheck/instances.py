@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import uninterrupted
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term

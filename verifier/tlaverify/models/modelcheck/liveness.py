@@ -14,13 +14,13 @@ import mmap
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import reduce
 from itertools import compress, pairwise
 from math import inf
 from operator import and_
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.simplify import simplify_formula

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import os
 import time
+from dataclasses import dataclass
 from typing import Any, Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.memory import available, resident
 
 CELLS_FROM: Final = 500

@@ -9,9 +9,9 @@ Source: J.-M. Couvreur, "On-the-fly verification of linear temporal logic" (1999
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.modelcheck.temporal import Connective, Ltl, either, is_propositional, operands, under
 from tlaverify.models.states.problems import NotExplored
 

@@ -9,12 +9,12 @@ Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
 from itertools import product
 from typing import Literal, TypeAlias
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import show

@@ -11,11 +11,11 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from itertools import chain, filterfalse, islice
 from math import ceil
 from typing import Any, Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
 from tlaverify.models.modelcheck.space import StateSpace

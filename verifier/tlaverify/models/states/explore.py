@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate.values import Function
 from tlaverify.models.states.problems import OutOfSteps

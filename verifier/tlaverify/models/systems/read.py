@@ -6,9 +6,8 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Place, Sequent

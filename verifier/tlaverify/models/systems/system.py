@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby
 
 from tlaverify.kernel.binders import exists
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.load import library_modules

@@ -7,10 +7,10 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
 from tlaverify.language.semantics.load import library_modules

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
 from tlaverify.check.session.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from tlaverify.explain.render.itf import itf_states, itf_value
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import trace_itf
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.report.document import Suggestion
 from tlaverify.report.inductive import words

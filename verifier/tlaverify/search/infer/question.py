@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.term import Apply, Term, builtin, ref
 from tlaverify.language.semantics.program import ModuleInfo

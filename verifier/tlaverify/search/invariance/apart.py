@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from itertools import combinations
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.layout import enumerated
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.show import explicit
 from tlaverify.models.evaluate.values import Value

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import Trace, breaking_step
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from string import digits
 
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show

@@ -8,12 +8,11 @@ The proof checks every rewriting here, so a wrong one can only make the proof fa
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import field
+from dataclasses import dataclass, field
 from itertools import product
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.binders import bind, fresh, open_bind
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.term import (

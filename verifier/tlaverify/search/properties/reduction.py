@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, reached, variables_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import (

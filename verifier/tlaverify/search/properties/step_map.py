@@ -7,12 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import islice, product
 from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import fresh_like
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import CONNECTIVES, RELATIONS
 from tlaverify.kernel.rewrite import conjuncts, expand_call, substitute

@@ -9,13 +9,12 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from math import inf
 from typing import Final
 
 from tlaverify.encodings.encode import encode_named, hypotheses_of
 from tlaverify.encodings.stating import Digests, Hint, used
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, NotApplicable, Outcome, Proved, Query, Verdict, text_digest
 from tlaverify.solvers.request import Request, request_key

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 REFUTER = "tlaverify.explain.refute:refute"
 """The default search for counterexamples, for callers that want one."""

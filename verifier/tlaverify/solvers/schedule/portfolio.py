@@ -20,12 +20,11 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, cast, get_args
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.solvers.driver import Driver, OptionValue, load_driver
 from tlaverify.solvers.schedule.options import Options
 

@@ -9,11 +9,10 @@ import random
 import time
 import traceback
 from collections.abc import Callable, Iterator
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, cast
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final, cast
 
 from tlaverify.encodings.stating import Hint
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Outcome, Query, Verdict, prove
 from tlaverify.solvers.driver import Driver

@@ -13,10 +13,9 @@ from __future__ import annotations
 import pickle
 from collections import OrderedDict
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol

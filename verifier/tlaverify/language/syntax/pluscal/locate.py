@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
+from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.ast import Span
 from tlaverify.language.syntax.source import Source

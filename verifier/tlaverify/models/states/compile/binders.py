@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh, instantiate
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.lazy import INT, NAT

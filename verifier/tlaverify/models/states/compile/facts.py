@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cache
 from itertools import compress
 from typing import Final, TypeGuard
 
 from tlaverify.kernel.binders import open_first
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.operators import PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms

@@ -8,12 +8,11 @@ tuples also assign values.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh_like, instantiate, open_first
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref

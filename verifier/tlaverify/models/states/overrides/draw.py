@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from math import comb, prod
 from random import Random
 from typing import Any, Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Interval, Powerset, Product, RecordSet
 from tlaverify.models.evaluate.values import LazySet, NoValue, Order, Unlisted, Value, function, to_text

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.kernel.binders import fresh
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import OPERATORS

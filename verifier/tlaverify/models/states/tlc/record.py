@@ -5,10 +5,9 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
-
-from tlaverify.kernel.dataclass import dataclass
 
 DEADLOCK_NAME: Final = "deadlock"
 ASSERTIONS_NAME: Final = "assertions"

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import permutations, product
 from typing import Any, Final, NamedTuple
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.search.infer.problem.atoms import Atom

@@ -7,7 +7,7 @@ type of v. The second state of a circuit satisfies the types, so an escape needs
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from itertools import product
 from math import prod
 from typing import Final
@@ -15,7 +15,6 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import Value

@@ -5,6 +5,7 @@ from __future__ import annotations
 import random
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
+from dataclasses import dataclass
 from enum import Enum, auto
 from functools import partial
 from itertools import chain
@@ -13,7 +14,6 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.show import explicit

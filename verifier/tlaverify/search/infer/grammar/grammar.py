@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import is_builtin
 from tlaverify.search.infer.grammar.sources import SOURCES, GrammarContext
 

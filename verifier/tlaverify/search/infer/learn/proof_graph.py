@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma

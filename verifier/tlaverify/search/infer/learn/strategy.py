@@ -5,10 +5,10 @@ from __future__ import annotations
 import math
 import tomllib
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.models.states.constants import small_instances
 from tlaverify.search.infer.grammar.families import families_in
 from tlaverify.search.infer.grammar.grammar import GrammarRules

@@ -9,14 +9,13 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import reduce
 from itertools import accumulate, islice
 from operator import and_, or_
 from random import Random
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref

@@ -7,10 +7,10 @@ literal in all rows are the bits of one integer.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import combinations, islice, permutations, product
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.operators import is_formula

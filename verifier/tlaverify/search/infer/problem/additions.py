@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.formulas import extend_module
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in

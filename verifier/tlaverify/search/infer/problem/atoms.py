@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.sequent import Definition

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.system import TransitionSystem

@@ -10,10 +10,10 @@ Nothing here is trusted: ``certify/sums.py`` states the properties of each sum a
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from typing import Final, Literal
 
 from tlaverify.kernel.binders import open_bind, placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next, symbols_in, variables_in
 from tlaverify.kernel.rewrite import children, expand_call, replace_terms
 from tlaverify.kernel.sequent import Definition

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Mapping
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, Final, Literal, NamedTuple
 
 from tlaverify.check.proofs.draft import Draft
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.term import Symbol, Term, free_name
 from tlaverify.search.graph.facts.helpers import Helpers, large_helpers

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted

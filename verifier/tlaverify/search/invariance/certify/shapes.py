@@ -7,10 +7,9 @@ annotation assistant for ESC/Java" (2001).
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.rewrite import subterms

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.spelling import as_operand
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
 from tlaverify.search.invariance.certify.assumption_units import added_assumption, assumption_name

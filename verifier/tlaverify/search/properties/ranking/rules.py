@@ -11,10 +11,10 @@ Feautrier and Gonnord, "Multi-dimensional rankings" (SAS 2010), for the greedy c
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TypeAlias
 
 from tlaverify.kernel.binders import placeholder
-from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
