@@ -121,7 +121,7 @@ soundness: .venv/.dev-stamp
 	TLAVERIFY_INTERPRETATIONS=12 TLAVERIFY_RENAMED=40 \
 	TLAVERIFY_LIBRARY_TRIES=400 TLAVERIFY_RANDOM_BUDGET=0.2 TLAVERIFY_SOUNDNESS_BUDGET=2 TLAVERIFY_SEARCH_BUDGET=20 \
 	$(BIN)/python -m pytest $(PYTEST_ARGS) tests/soundness tests/systems tests/unit/explain/test_counterexample.py \
-	tests/unit/proof_search/test_strategies.py --full-budget \
+	tests/unit/search/proof_search/test_strategies.py --full-budget \
 	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py
 
 drill-missing: .venv/.dev-stamp

@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "tests/unit/server"))
+sys.path.insert(0, str(ROOT / "tests/unit/frontends/lsp"))
 
 from wire import DATA, Editor  # type: ignore[import-not-found] # noqa: E402
 

@@ -14,7 +14,7 @@ from processes import cost_of, cpu_so_far, peak_of
 from rows import Build, Row, figures_of
 
 ROOT = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "tests/unit/server"))
+sys.path.insert(0, str(ROOT / "tests/unit/frontends/lsp"))
 
 from wire import Editor  # type: ignore[import-not-found] # noqa: E402
 

@@ -1,6 +1,6 @@
 """The regression drill on both systems: after each edit the gate gives the right code and names the cause.
 
-``tests/unit/ledger/test_regression_drill.py`` goes through what the gate knows; here are the edits that
+``tests/unit/check/ledger/test_regression_drill.py`` goes through what the gate knows; here are the edits that
 people make to a real proof.
 """
 

@@ -1,6 +1,6 @@
 """The commands that the program suggests as next steps, each with a description.
 
-All suggestions are built here, and ``tests/unit/cli/test_suggestions.py`` runs each one verbatim.
+All suggestions are built here, and ``tests/unit/frontends/cli/test_suggestions.py`` runs each one verbatim.
 """
 
 from __future__ import annotations

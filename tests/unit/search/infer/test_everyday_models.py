@@ -1,0 +1,183 @@
+"""Models as engineers write them: definedness, shared lemmas, procedures, queues and unfinished proofs."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify import api
+from tlaverify.frontends.cli.start import run
+from tlaverify.solvers.schedule.options import Options
+
+pytestmark = pytest.mark.slow
+
+MODELS = Path(__file__).parents[3] / "data" / "everyday"
+
+PAIRS = r"""---- MODULE Pairs ----
+EXTENDS Naturals
+VARIABLES here, away, steps
+Init == here = 0 /\ away = 0 /\ steps = 0
+Come == here' = here + 2 /\ away' = away /\ steps' = 1
+Go == here > 1 /\ here' = here - 2 /\ away' = away + 2 /\ steps' = steps
+Next == Come \/ Go
+Spec == Init /\ [][Next]_<<here, away, steps>>
+NobodyAlone == here # away + 1
+Counted == away > 0 => steps > 0
+====
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(MODELS, tmp_path, dirs_exist_ok=True)
+    (tmp_path / "Pairs.tla").write_text(PAIRS, encoding="utf-8")
+    monkeypatch.chdir(tmp_path)
+
+
+def infer(capsys: pytest.CaptureFixture[str], module: str, *words: str) -> dict[str, Any]:
+    run(["infer", f"{module}.tla", "--jobs", "1", "--max-states", "3000", "--json", *words])
+    found: dict[str, Any] = json.loads(capsys.readouterr().out)
+    return found
+
+
+def statuses(found: dict[str, Any]) -> dict[str, str]:
+    return {c["name"]: c["status"] for c in found["checks"] if c["kind"] == "invariant" and c["selected"]}
+
+
+def replace_in(file: str, old: str, new: str) -> None:
+    text = Path(file).read_text(encoding="utf-8")
+    assert old in text
+    Path(file).write_text(text.replace(old, new), encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "needed"),
+    [
+        ("Relay", "TypeOK", "q = <<>>"),
+        pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.drill),
+        pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.drill),
+        ("Calls", "Alone", 'stack[p][1].pc = "work"'),
+        pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.drill),
+        ("Boxes", "Rest", "0 < Size"),
+        ("Newest", "TypeOK", "CHOOSE"),
+        ("Turnstile", "NeverStuck", "Proc # {}"),
+        pytest.param("Pool", "NotOvercommitted", "Used(Tenants) = Pages", marks=pytest.mark.drill),
+        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.drill),
+        ("Unrelated", "Alone", "busy"),
+    ],
+)
+def test_the_proof_has_the_needed_fact(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, needed: str
+) -> None:
+    found = infer(capsys, module, "-p", name)
+    assert statuses(found) == {name: "proved"}
+    assert needed in found["proof"]["text"]
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "right", "wrong"),
+    [
+        ("Relay", "TypeOK", r"/\ q # <<>> /\ busy'", r"/\ busy'"),
+        ("Lookup", "TypeOK", r'/\ card.owner # "blank"', r"/\ TRUE"),
+        ("Shelf", "StillThere", "marked' = row[i]", "marked' = row[1]"),
+        ("Calls", "Alone", r"/\ ~held /\ held'", r"/\ held'"),
+        ("Plain2", "Right", "k' = 3", "k' = 4"),
+        ("Boxes", "Rest", "THEN 0 ELSE", "THEN 1 ELSE"),
+        ("Newest", "TypeOK", "IF old = {} THEN S", "IF S = {} THEN S"),
+        ("Turnstile", "NeverStuck", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
+        ("Pool", "NotOvercommitted", "free + leased[t]", "free + 2"),
+        ("Bank", "NoMoneyPrinted", "![b] = @ + n", "![b] = @ + 2"),
+        ("Unrelated", "Alone", r"~busy /\ at[d]", "at[d]"),
+    ],
+)
+def test_its_false_twin_is_violated(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, right: str, wrong: str
+) -> None:
+    replace_in(f"{module}.tla", right, wrong)
+    twin = infer(capsys, module, "-p", name, "--budget", "0.02")
+    assert statuses(twin)[name] != "proved"
+    assert "violated" in {c["status"] for c in twin["checks"]}
+
+
+@pytest.mark.drill
+def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.CaptureFixture[str]) -> None:
+    names = ("TypeOK", "AtMostOnce", "NoPhantomCharge", "NothingLost")
+    found = infer(
+        capsys, "Outbox", *(word for name in names for word in ("-p", name)), "--write", "Proof.tla"
+    )
+    assert statuses(found) == dict.fromkeys(names, "proved")
+    lemmas = [lemma for answer in found["answers"] for lemma in answer["lemmas"]]
+    texts = [answer["proof"]["text"] for answer in found["answers"]]
+    assert any(all(f"\n{lemma['name']} ==" in text for text in texts) for lemma in lemmas)
+    assert not any(r"\in Nat" in lemma["formula"] or len(lemma["name"]) > 30 for lemma in lemmas)
+    assert run(["all", "Proof.tla", "--jobs", "1"]) == 0
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("module", ["Fencing", "RWLock"])
+def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: str) -> None:
+    assert set(statuses(infer(capsys, module)).values()) == {"proved"}
+
+
+@pytest.mark.drill
+def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
+    """The run is cancelled as soon as the search for the first invariant becomes long."""
+    token = api.Cancellation()
+
+    def progress(message: str) -> None:
+        if message == "NobodyAlone: trying short lemmas only":
+            token.cancel()
+
+    job = api.Job(Options(jobs=1), on_progress=progress, token=token)
+    result = api.infer(Path("Pairs.tla"), "NobodyAlone", "Counted", job=job)
+    assert result.interrupted
+    assert [a.status.value == "proved" for a in result.answers.values()] == [False, True]
+
+
+def test_an_order_between_constants_is_not_assumed(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Pool.tla").write_text(
+        "---- MODULE Pool ----\nEXTENDS Naturals\nCONSTANTS Soft, Hard\nVARIABLE used\n"
+        "Spec == used = 0 /\\ [][used < Soft /\\ used' = used + 1]_used\nFits == used <= Hard\n====\n"
+    )
+    Path("Pool.cfg").write_text("SPECIFICATION Spec\nCONSTANTS Soft = 2 Hard = 5\nINVARIANT Fits\n")
+    assert statuses(infer(capsys, "Pool", "-p", "Fits")) == {"Fits": "violated"}
+    found = infer(capsys, "Pool", "-p", "Fits", "--assume", "Soft <= Hard")
+    assert statuses(found) == {"Fits": "proved"}
+    assumed = {a["formula"] for a in found["assumptions"]}
+    assert "Soft <= Hard" in assumed and not any(re.search(r"\d", formula) for formula in assumed)
+
+
+def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.CaptureFixture[str]) -> None:
+    words = ["infer", "Pairs.tla", "-p", "NobodyAlone", "--verbose", "--jobs", "1", "--budget", "0.05"]
+    assert run([*words, "--write", "Proof.tla", "--partial"]) == 11
+    assert re.search(r"the open step: Inv /\\ (Come|Go) => P'", capsys.readouterr().out)
+    assert not Path("Proof.tla").exists()
+    text = Path("Proof_NobodyAlone.tla").read_text(encoding="utf-8")
+    assert re.search(r"/\\ (Come|Go) => \w+'\n +OMITTED", text)
+    assert run(["all", "Proof_NobodyAlone.tla", "--jobs", "1"]) not in (0, 2, 3, 4)
+
+
+def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixture[str]) -> None:
+    hint = r"\E m, n \in Nat : here = 2 * m /\ away = 2 * n"
+    assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize(
+    ("model", "invariants"),
+    [
+        ("pool/ConnPool", "TypeOK WithinLimit NoSharing NoLeak"),
+        ("lease/MC", "TypeOK AtMostOneLeader LeaderHoldsLease TokensAreUnique"),
+    ],
+)
+def test_invariants_that_are_proved_alone_are_proved_together(
+    capsys: pytest.CaptureFixture[str], model: str, invariants: str
+) -> None:
+    flags = [word for name in invariants.split() for word in ("-p", name)]
+    found = infer(capsys, str(MODELS.parent / "reviews" / model), *flags)
+    assert statuses(found) == dict.fromkeys(invariants.split(), "proved")
