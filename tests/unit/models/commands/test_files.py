@@ -143,3 +143,10 @@ def test_a_toolbox_model_without_behaviours(folder: Folder, claim: str, more: st
     generated = "\\* INIT definition @modelBehaviorNoSpec:0\ninit_1 ==\nFALSE/\\x = 0"
     folder.module("MC", f"{STILL.format(0)}\nASSUME {claim}\n{generated}", f"INIT init_1 NEXT Next {more}")
     assert folder.verify("check MC.cfg") == code
+
+
+def test_declarations_in_another_order_are_not_stale(folder: Folder) -> None:
+    folder.module("M", f"{ALGORITHM.replace('x = 0', 'x = 0, y = 1')}\nInv == x < 2", PLAIN)
+    assert folder.verify("translate M.tla") == 0
+    folder.edit("M.tla", "x = 0, y = 1", "y = 1, x = 0")
+    assert folder.verify("check M.tla") == 0

@@ -86,7 +86,7 @@ def test_the_proof_has_the_needed_fact(
         ("Lookup", "TypeOK", r'/\ card.owner # "blank"', r"/\ TRUE"),
         ("Shelf", "StillThere", "marked' = row[i]", "marked' = row[1]"),
         ("Calls", "Alone", r"/\ ~held /\ held'", r"/\ held'"),
-        ("Plain2", "Right", "k' = 3", "k' = 4"),
+        ("Plain2", "Right", "call add(3)", "call add(4)"),
         ("Boxes", "Rest", "THEN 0 ELSE", "THEN 1 ELSE"),
         ("Newest", "TypeOK", "IF old = {} THEN S", "IF S = {} THEN S"),
         ("Turnstile", "NeverStuck", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
@@ -99,6 +99,8 @@ def test_its_false_twin_is_violated(
     capsys: pytest.CaptureFixture[str], module: str, name: str, right: str, wrong: str
 ) -> None:
     replace_in(f"{module}.tla", right, wrong)
+    run(["translate", f"{module}.tla"])  # for the modules with PlusCal
+    capsys.readouterr()
     twin = infer(capsys, module, "-p", name, "--budget", "0.02")
     assert statuses(twin)[name] != "proved"
     assert "violated" in {c["status"] for c in twin["checks"]}

@@ -122,6 +122,8 @@ def _normalise(part: Any, inlined: dict[str, ast.Expr]) -> Any:
             node = _unchanged([old], node.span)
         case ast.OpApp((ast.Name("UNCHANGED", (ast.Tuple(items),)),)):
             node = _unchanged(items, node.span)
+        case ast.OpDef("Init", (), ast.Junction(op, items)):  # the order of the declarations does not count
+            node = _junction(op, sorted(items, key=repr), node.span)
         case ast.OpDef("vars", (), ast.Tuple(items)):
             node = _unchanged(items, node.span)
         case ast.FnCons(binds, ast.Case(((_, ast.StringLiteral() as label),), None)) if binds == _PROCESSES:
