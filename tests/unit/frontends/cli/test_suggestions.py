@@ -47,7 +47,7 @@ LEADS_ON = {
     "find_smaller_steps": (UNKNOWN, "explain M", "prove", "M!Unknown: "),
     "infer_lemmas": (NOT_INDUCTIVE, "all", "infer", "Big is proved for constants of every size"),
     "infer_property": (COUNTER, "all", "infer", "Pos is proved for constants of every size"),
-    "new_module": (None, "all", "new", "wrote Tickets.tla"),
+    "new_module": (None, "all", "init --new", "wrote Tickets.tla"),
     "repair_proofs": (COUNTER + PROOF, "ledger check", "repair", "+  BY DEF Init, Start"),
     "show_behaviour": (COUNTER, "ledger check", "infer", "Pos is false in a reachable state"),
     "write_ledgers": (OMITTED, "ledger check", "ledger update", "wrote ledgers"),

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
+
+from tlaverify.language.semantics.load import library_modules
 
 Folder = Any
 PLAIN = "INIT Init NEXT Next INVARIANT Inv"
@@ -150,3 +153,22 @@ def test_declarations_in_another_order_are_not_stale(folder: Folder) -> None:
     assert folder.verify("translate M.tla") == 0
     folder.edit("M.tla", "x = 0, y = 1", "y = 1, x = 0")
     assert folder.verify("check M.tla") == 0
+
+
+def test_a_comment_does_not_remove_the_behaviours(folder: Folder) -> None:
+    comment = "(* @modelBehaviorNoSpec:0\nInit ==\nFALSE/\\x = 0 *)"
+    folder.module(
+        "M", f"{comment}\nVARIABLE x\nInit == x = 0\nNext == x = 0 /\\ x' = 1", "INIT Init NEXT Next"
+    )
+    assert folder.verify("check M.cfg") == 10
+
+
+def test_a_selector_tells_a_faithful_copy_from_the_library(folder: Folder) -> None:
+    text = Path(library_modules()["Functions"]).read_text(encoding="utf-8")
+    reworded = "Ne(a, b) == a # {}\nExistsInjection(S, T) == Ne(Injection(S, T), {1})"
+    folder.module("lib/Z", "EXTENDS Functions\nTHEOREM L == ExistsInjection({}, {})!2 = {} OBVIOUS")
+    folder.module("app/U", "EXTENDS Functions, Z\nTHEOREM FALSE BY L")
+    Path("app/Functions.tla").write_text(re.sub(r"(?m)^ExistsInjection.*", reworded, text), encoding="utf-8")
+    assert folder.verify("check app/U.tla lib/Z.tla -I lib") == 4
+    assert "Functions.tla" in folder.output and "error[module-name]" in folder.output
+    assert "2 theorems" not in folder.output

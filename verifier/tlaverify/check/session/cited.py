@@ -125,7 +125,11 @@ class _Citations:
             for path, m in self._modules.items()
         }
         selected = [self._real(m.path) for m in self._project.modules]
-        clashes = (d for (_, path), user in used.items() for d in self._clashes(user, path))
+        clashes: list[Diagnostic] = []
+        for (_, path), user in used.items():
+            if errors := list(self._clashes(user, path)):  # its proofs would rest on other statements
+                clashes += errors
+                modules[self._real(user.path)] = replace(user, theorems=(), cited=(), whole=False)
         return replace(
             self._project,
             modules=tuple(modules[path] for path in selected),

@@ -413,7 +413,10 @@ def stands_for(copy: ModuleInfo, original: ModuleInfo, users: Iterable[ModuleInf
         return False
     # ``differences`` compares only definitions, but a theorem's name can be a formula, too.
     facts = {name for name, entry in original.exports.items() if not isinstance(entry, Defined)}
-    return all(user.library or facts.isdisjoint(re.findall(r"\w+", user.source.text)) for user in users)
+    text = "\n".join(user.source.text for user in users if not user.library)
+    # A selector such as Op!2 sees how a definition is written, and the copy may word it differently.
+    may_select = re.search(r"!\s*[\d<>(@:\\⟨⟩〈〉]", text)
+    return facts.isdisjoint(re.findall(r"\w+", text)) and not may_select
 
 
 def _two_modules(name: str, first: Place | None, second: Place | None, note: str) -> DiagnosticError:

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
-from tlaverify.kernel.rewrite import children, expand_call, subterms
+from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import (
     Apply,
@@ -205,9 +205,16 @@ class TlcModel:
         """A Toolbox model with "no behavior spec" has a false Init.  It counts as having no variables."""
         found, named = _NO_BEHAVIOUR.search(self.module.source.text), self.configuration.named
         has_checks = any(map(named, ("invariants", "properties", "possible", "postconditions")))
-        if found is not None and named("init") == (found[1],) and not has_checks:
-            return replace(self.module, variables=())
-        return self.module
+        if (
+            found is None
+            or named("init") != (found[1],)
+            or has_checks
+            or found[1] in self.configuration.lines
+        ):
+            return self.module
+        entry = self.module.scope.lookup(found[1])  # the text may have been in a comment
+        is_false = isinstance(entry, Defined) and builtin("FALSE") in conjuncts(entry.definition.body)
+        return replace(self.module, variables=()) if is_false else self.module
 
     def examples(self, system: TransitionSystem) -> SystemWithExamples:
         """The system with the configuration's constants as examples.  Raises DiagnosticError."""
