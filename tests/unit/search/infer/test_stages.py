@@ -114,7 +114,8 @@ def test_an_open_step_goes_to_the_search_for_proofs() -> None:
 
 
 def test_an_open_step_cites_no_theorem_of_the_module(capsys: pytest.CaptureFixture[str]) -> None:
-    false = FEES.replace(">= 2 * k", "# 3000\nTHEOREM Lie == Init => Enough")
+    # A large numeral would suggest the constant that shows the violation.
+    false = FEES.replace(">= 2 * k", "# 6 * 5 * 5 * 5 * 4\nTHEOREM Lie == Init => Enough")
     assert infer(false, "Enough", "--budget", "0.2") == 11
     assert "searching for proofs of the open steps" in capsys.readouterr().err
 
