@@ -17,6 +17,7 @@ from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.verdict import Proved, Unknown
 from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.tolerated import tolerated_text
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run
@@ -132,6 +133,13 @@ def test_an_unreadable_garble_is_refused_at_its_own_line(garble, tmp_path):
 def test_a_garble_is_reported_at_its_own_place(garble, original, tmp_path, full_budget, answers):
     file, _ = edited(tmp_path, MODULES[0], garble)
     assert failing(file, original, full_budget, answers) == set(garble.get("steps", []))
+
+
+@pytest.mark.parametrize("garble", [g for g in GARBLES if "warned_at" in g], ids=lambda g: g["id"])
+def test_a_garble_that_hides_a_name_gets_a_warning_at_its_own_line(garble, tmp_path):
+    file, first = edited(tmp_path, MODULES[0], garble)
+    warning = next(tolerated_text(load_module(file)))
+    assert warning.annotations[0].place.line - first in garble["warned_at"]
 
 
 def test_the_scan_itself_is_refused(tmp_path):

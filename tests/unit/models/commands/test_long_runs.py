@@ -35,6 +35,11 @@ PASSING = BASE + "CHECK_DEADLOCK FALSE"
 CHECK = "check M.cfg -v --cache-dir cache"
 
 
+@pytest.fixture(autouse=True)
+def _with_cache(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("TLAVERIFY_CACHE", "yes")
+
+
 def fail_at_write(folder: Folder, number: int, error: BaseException, flags: str = "") -> int:
     """Run with a checkpoint after each batch, until that write fails."""
     writes = iter(range(number))
