@@ -60,7 +60,7 @@ def test_missing_module_with_hint(tmp_path: Path) -> None:
     main = write(tmp_path, "Main", "A == 1", "Sequenzes")
     with pytest.raises(DiagnosticError) as caught:
         load_module(main, [])
-    assert caught.value.diagnostics[0].hints == ("did you mean `Sequences` or `SequencesExt`?",)
+    assert caught.value.diagnostics[0].hints == ("did you mean `Sequences` or `SequenceOps`?",)
 
 
 def test_cycles(tmp_path: Path) -> None:

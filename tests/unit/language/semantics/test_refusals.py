@@ -225,7 +225,8 @@ CASES: Final[dict[str, tuple[str, str | None]]] = {
         "VARIABLE x\nRECURSIVE F(_)\nF(n) == IF n = 0 THEN x' ELSE F(n)\nB == F(1)'",
         "level",
     ),
-    "theorem_level_mixed": ("VARIABLE x\nTHEOREM x' = 1 => [](x = 1)", "level"),
+    # As in tlapm, only the outermost connective of a theorem may do this.
+    "theorem_level_mixed": ("VARIABLE x\nTHEOREM ~(x' = 1 => [](x = 1))", "level"),
     "prime_of_enabled_parameter": ("VARIABLE v\nP(A) == (ENABLED A)'\nB == P(v' = 1)", None),
     "prime_of_applied_enabled": ("VARIABLE v\nP(A) == ENABLED A\nB == P(v' = 1)'", None),
     "recursive_let_in_recursion": (
