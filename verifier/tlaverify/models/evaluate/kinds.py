@@ -26,6 +26,7 @@ Kind: TypeAlias = "str | tuple[Any, ...]"
 ANY: Final = "any"
 """The kind that is compatible with all kinds: that of model values and of the empty set's elements."""
 
+_COMPOSITE: Final = (Function, frozenset, tuple)
 _ATOMS: Final[dict[type, Kind]] = {int: "integer", str: "string", Boolean: "Boolean", Model: ANY}
 _MAX_CACHED: Final = 20_000
 """The cache of kinds is cleared at this size, because it keeps temporary values alive."""
@@ -58,10 +59,10 @@ def kind_of(value: Value) -> Kind | None:
     atom = _ATOMS.get(type(value))
     if atom is not None:
         return atom
-    if not isinstance(value, (frozenset, tuple, Function)):
+    if not isinstance(value, _COMPOSITE):
         return None
-    found = _KIND_CACHE.get(value, "")
-    if found == "":
+    found = _KIND_CACHE.get(value)
+    if found is None and value not in _KIND_CACHE:
         if len(_KIND_CACHE) >= _MAX_CACHED:
             _KIND_CACHE.clear()
         found = _KIND_CACHE[value] = _find_kind(value)

@@ -88,6 +88,16 @@ def member(x: Value, s: Value, by_size: bool = False) -> bool:
     return bool(ask("\\in", x, s, by_size=by_size))
 
 
+def _member_in_tlc(x: Value, s: Value) -> bool:
+    """``member``, with the usual cases first.  It runs in the innermost loops, where each call counts."""
+    if type(s) is frozenset:
+        if x in s:
+            return True
+        if not s or type(x) is Model or ((kind := kind_of(s)) is not None and kind_of(x) is kind[1]):
+            return False
+    return member(x, s, True)
+
+
 @lru_cache(256)
 def _known_members(s: LazySet) -> set[Value]:
     """A cache of the values already found to be in ``s``."""
@@ -190,7 +200,7 @@ rules: Final[dict[str, Any]] = {
 tlc_rules: Final[dict[str, Any]] = {
     **rules,
     "same": lambda a, b: a == b or (not (type(a) is type(b) in _ATOMS) and same(a, b, True)),
-    "member": lambda x, s: (type(s) is frozenset and x in s) or member(x, s, True),
+    "member": _member_in_tlc,
 }
 """The same for a TLC model.  TLC compares the sizes of two sets before their elements.
 
