@@ -87,6 +87,9 @@ def attempt_lines(
 
     name, finding, attempt = answer.check.name, answer.finding, answer.attempt
     assert attempt is not None
+    if answer.is_settled_by_exploration:
+        yield from textwrap.wrap(f"{name} is settled by exploration: it is {finding.phrase}", width)
+        return
     if finding.violation is not None and not attempt.proved:
         yield from missing_lines(name, attempt, width)
         yield from retry_lines(suggest_retries(answer), command)

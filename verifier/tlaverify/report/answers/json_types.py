@@ -267,6 +267,8 @@ def _describe_invariant(answer: CheckAnswer, interrupted: bool) -> InvariantJson
 def _result_word(answer: CheckAnswer, attempt: ProofAttempt, interrupted: bool) -> str:
     if answer.status is Status.PROVED:
         return "proved"
+    if answer.is_settled_by_exploration:
+        return "explored"
     if answer.violation is not None:
         return "false" if answer.violation.certain else "not known"
     if attempt.proved:

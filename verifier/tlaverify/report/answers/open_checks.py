@@ -28,7 +28,9 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
 def is_open(answer: CheckAnswer) -> bool:
     """Whether a search has ended by itself, with neither a proof nor a violation."""
     attempt = answer.attempt
-    return attempt is not None and not (attempt.proved or attempt.interrupted) and answer.violation is None
+    if attempt is None or answer.is_settled_by_exploration:
+        return False
+    return not (attempt.proved or attempt.interrupted) and answer.violation is None
 
 
 def _reason(name: str, attempt: ProofAttempt) -> str:

@@ -52,7 +52,7 @@ def retry_lines(retries: Iterable[Retry], command: str) -> Iterator[str]:
 def suggest_retries(answer: CheckAnswer) -> list[Retry]:
     """The suggestions for a check; none if it is proved, or if no option can help."""
     attempt = answer.attempt
-    if attempt is None:
+    if attempt is None or answer.is_settled_by_exploration:
         return []
     if answer.finding.violation is not None and not attempt.proved:
         return _assume_finite_sets(answer.check.name, attempt)

@@ -45,6 +45,8 @@ def success_line(report: InferReport) -> str:
     selected = [a for a in report.answers if a.selected]
     proved = sum(a.status is Status.PROVED for a in selected)
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved for every size"
+    if explored := sum(a.is_settled_by_exploration for a in selected):
+        text += f", {explored} settled by exploration"
     assumed = _assumptions(report)
     text += f", under {plural(len(assumed), 'assumption')}" if assumed else ""
     partial = [c for a in selected if (c := a.finding.coverage).states and not c.complete]
@@ -193,6 +195,8 @@ def _limits(coverage: Coverage) -> str:
 
 
 def _no_proof(answer: CheckAnswer) -> str:
+    if answer.is_settled_by_exploration:
+        return "; settled by exploration, as the specification has no constants"
     if answer.proof is not None:
         return _proved_as_written(answer)
     if answer.attempt is not None and answer.attempt.objection:

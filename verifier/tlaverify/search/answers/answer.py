@@ -73,6 +73,7 @@ class CheckAnswer:
     selected  whether the answer counts for the report's verdict.
     proof     what the attempt's proof is worth for the model; None without one.
     initial_only  whether the check is a state predicate under PROPERTY.
+    exhaustive  whether the model is the only one of the specification, and the check is true in all of it.
     """
 
     check: Check
@@ -81,6 +82,7 @@ class CheckAnswer:
     selected: bool = True
     proof: Proof | None = None
     initial_only: bool = False
+    exhaustive: bool = False
 
     @property
     def violation(self) -> Violation | None:
@@ -102,10 +104,14 @@ class CheckAnswer:
         return self.decision.status
 
     @property
+    def is_settled_by_exploration(self) -> bool:
+        return self.exhaustive and self.status is Status.TRUE_IN_ALL
+
+    @property
     def holds(self) -> bool:
-        """Whether the check is answered positively.  For a property that takes a proof for every size."""
+        """Whether the check is answered positively.  A property must hold for every size."""
         if self.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
-            return self.status is Status.PROVED
+            return self.status is Status.PROVED or self.is_settled_by_exploration
         return self.decision.passed
 
 

@@ -157,10 +157,10 @@ class PropertySearch:
                     reducer = self._reducer(assumed := (*assumed, *more))
                     continue
             if violation or unranked:
+                repeating = reducer.list_unranked_actions(unranked) if unranked else ()
                 fairness = reducer.missing_fairness(unranked) if unranked and violation else ()
-                return ProofAttempt(
-                    violation=violation, temporal=PropertyOutcome(parts, unranked, (*fairness,))
-                )
+                temporal = PropertyOutcome(parts, unranked, tuple(fairness), repeating=repeating)
+                return ProofAttempt(violation=violation, temporal=temporal)
             attempt = self._from_premises(parts, reducer, assumed)
             if attempt.outcome is None:  # the reducer has a new instance
                 continue

@@ -5,6 +5,7 @@ The exploration and the search for each check are jobs of one scheduler (``engin
 
 from __future__ import annotations
 
+from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -93,6 +94,8 @@ _EVIDENCE_STATES: Final = 3_000
 """The number of the model's states in which the search tests each lemma."""
 _BRIEF_SECONDS: Final = 1.5
 """For a proof of freedom from deadlock, which the exploration usually settles too."""
+_NEEDLESS_PROOF_SECONDS: Final = 3.0
+"""For a proof that nobody has asked for, of a check that the exploration settles.  It is a second opinion."""
 _EXPLANATION_SECONDS: Final = 10.0
 """For a proof of an invariant that only the model's replacements violate.  The trace is shown before."""
 
@@ -316,7 +319,12 @@ class _Session:
             self._attempts.get(check),
             proof=self._proofs.get(check),
             initial_only=is_about_initial_states(check, self._subject.system),
+            exhaustive=self._is_exhaustive(check),
         )
+
+    def _is_exhaustive(self, check: Check) -> bool:
+        exploration = self._exploration
+        return exploration is not None and is_settled_by_exploration(exploration, self._subject.system, check)
 
     @cached_property
     def _search(self) -> InvariantSearch:
@@ -375,6 +383,7 @@ class _Session:
             and check in self._attempts
             and check not in self._proofs
             and not self._is_unconstrained(check)
+            and not self._is_exhaustive(check)
         )
 
     def _fails_elsewhere(self, check: Check) -> bool:
@@ -425,10 +434,13 @@ class _Session:
         """
         known = self._finding(check).violation
 
-        def restart_if_refuted() -> None:
+        def follow_exploration() -> None:
             nonlocal known
             if known is None and (known := self._finding(check).violation) is not None:
                 raise _Refuted
+            is_late = seconds_spent() > self._options.budget * _NEEDLESS_PROOF_SECONDS
+            if is_late and self._options.proof_file is None and self._is_exhaustive(check):
+                raise BudgetSpent
 
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
@@ -446,7 +458,7 @@ class _Session:
         def rank(seconds: float) -> float:
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
-        return ScheduledJob(run, shares="lemmas", rank=rank, on_resume=restart_if_refuted)
+        return ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
 
     def _needs_explanation(self, violation: Violation) -> bool:
         """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""

@@ -23,6 +23,7 @@ class PropertyOutcome:
     unranked  a liveness part for which no ranking was found.
     fairness  further fairness conditions with which that part has a ranking in small instances.
     finite    constants that the proof needs to be finite sets, although nothing says that they are.
+    repeating  the actions of the unranked part that no measure covers.
     plan, checked  the whole proof and its results; None unless the premises are proved.
     """
 
@@ -32,25 +33,25 @@ class PropertyOutcome:
     finite: tuple[Term, ...] = ()
     plan: PropertyPlan | None = None
     checked: Checked | None = None
+    repeating: tuple[str, ...] = ()
 
     @property
     def missing(self) -> str:
         """``needs a finite set Keys``, or a similar phrase; empty if nothing is known to be missing."""
         needs = [f"a finite set {show(s, ONE_LINE)}" for s in self.finite]
-        needs += [f"{'strong ' if f.strong else ''}fairness of {_action(f)}" for f in self.fairness]
+        needs += [f"{'strong ' if f.strong else ''}fairness of {_print_action(f)}" for f in self.fairness]
         if needs:
             return f"needs {' and '.join(needs)}"
         claim = self.unranked and self.unranked.claim
         if not isinstance(claim, Liveness):
             return ""
-        return (
-            "no ranking was found"
-            if claim.pending or claim.later or claim.fair
-            else "its form is not supported"
-        )
+        if not (claim.pending or claim.later or claim.fair):
+            return "its form is not supported"
+        steps = f" for the steps of {', '.join(self.repeating)}" if self.repeating else ""
+        return f"no ranking was found{steps}"
 
 
-def _action(fair: FairAction) -> str:
+def _print_action(fair: FairAction) -> str:
     """The action, with its parameters named as in the specification: without the numbers of ``Variables``."""
     assert is_builtin(fair.taken, "<<>>_")
     names = {b.symbol: b.symbol.name.rstrip(digits) for b in fair.bounds}

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from tlaverify.kernel.binders import bind
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import ref
+from tlaverify.search.infer.problem.choices import choose_extremum
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -114,6 +118,11 @@ class Reducer:
         """A graph in which a premise is false, if there is one."""
         premises = (*reduced.states, *reduced.steps)
         return next((g for g in self.graphs if any(g.truth(p, {}).false for p in premises)), None)
+
+    def list_unranked_actions(self, part: PropertyPart) -> tuple[str, ...]:
+        """After ``reduce`` has failed for the part: the actions that no measure covers."""
+        learner = self._learners.get((part, len(self.graphs)))
+        return () if learner is None else learner.list_unranked_actions()
 
     def missing_fairness(self, part: PropertyPart) -> list[FairAction]:
         """FairAction conditions for actions of the system with which the part would have a ranking."""
@@ -245,10 +254,35 @@ class Reducer:
             steps.append(implies(known, for_all(component.bounds, component.premise)))
         regions = [for_some(c.bounds, c.region) for c in ranking.components if isinstance(c, Helpful)]
         start = [f for f in facts[: 1 + len(ranking.later)] if not mentions_next(f, definitions)]
+        regions += self._find_end_of_chain(part, ranking, start)
         states.append(implies(start, disjunction(regions)))
         states += [c.finite for c in ranking.components if isinstance(c, Shrinking)]
         closed = [tuple(for_all(part.bounds, p) for p in premises) for premises in (states, steps)]
         return Reduced(part, closed[0], closed[1], ranking=ranking)
+
+    def _find_end_of_chain(self, part: PropertyPart, ranking: Ranking, start: Sequence[Term]) -> list[Term]:
+        """If processes wait for each other: that the least, or the greatest, pending one can take a step.
+
+        This only names a witness for "some process can".  A solver cannot find it, as that takes induction.
+        """
+        if len(part.bounds) != 1 or (domain := part.bounds[0].domain) is None:
+            return []
+        definitions, table = self.system.definitions, StepTable.of(self.graphs).under(part.bounds)
+        pending = bind(Binder.FILTER, part.bounds, conjunction(ranking.pending))
+        for helpful in ranking.components:
+            if not isinstance(helpful, Helpful) or [b.domain for b in helpful.bounds] != [domain]:
+                continue
+            process = helpful.bounds[0].symbol
+            is_numbered = is_builtin(unfold_head(domain, definitions), "..")
+            own_step = substitute(helpful.region, {process: ref(part.bounds[0].symbol)})
+            if not is_numbered or table.holds(implies(start, own_step)):
+                continue
+            for least in (True, False):
+                end = choose_extremum(pending, lambda number: number, least)
+                moves = conjunction([builtin("\\in", end, domain), substitute(helpful.region, {process: end})])
+                if table.holds(implies(start, moves)):
+                    return [moves]
+        return []
 
 
 def on_step(fact: Term, system: TransitionSystem) -> list[Term]:

@@ -29,6 +29,7 @@ _MAX_BOUNDS: Final = 2
 _MAX_TEMPLATES: Final = 400
 """Each template is evaluated in all states of the small instances."""
 _MAX_CUMULATIVE: Final = 40
+"""These have a quantifier, so each costs as much as ten other templates."""
 _OTHER: Final = placeholder("m")
 _HARD: Final = ("Cardinality", "SelectSeq")
 _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
@@ -91,7 +92,7 @@ class RankingVocabulary:
             for f in self._written
             if is_builtin(f.term, "=") and not numbers.isdisjoint(f.term.args)
         )
-        return sorted(_distinct([*self._written, *typed, *ordered]), key=self._is_hard)
+        return sorted(_drop_duplicates([*self._written, *typed, *ordered]), key=self._is_hard)
 
     @cached_property
     def cumulative(self) -> list[Template]:
@@ -138,8 +139,26 @@ class RankingVocabulary:
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
             pairs += [(x.term, c, x.parameters) for c in constants]
         pairs += [(x.term, y.term, (*x.parameters, *y.parameters)) for x, y in permutations(own, 2)]
-        gaps = [Template(_minus(*order), bounds) for a, b, bounds in pairs for order in ((a, b), (b, a))]
-        return _distinct([*own, *gaps])
+        gaps = [Template(_subtract(*order), bounds) for a, b, bounds in pairs for order in ((a, b), (b, a))]
+        return _drop_duplicates([*own, *gaps])
+
+    def list_ring_distances(self, place: Bound, conditions: Sequence[Term]) -> Iterator[Term]:
+        """The steps that a cursor needs to reach a place of an interval, if it wraps around at the end.
+
+        conditions  for a cursor at the place: that its turn is still to come.  Otherwise it goes round again.
+        """
+        ring = place.domain and unfold_head(place.domain, self._system.definitions)
+        if not is_builtin(ring, ".."):
+            return
+        first, last = ring.args
+        size = last if first == Num(1) else builtin("+", _subtract(last, first), Num(1))
+        cursors = [p.term for p, type_ in self._parts if self._structure.is_number(type_) and not p.parameters]
+        for cursor in cursors:
+            for start, end in permutations((cursor, ref(place.symbol))):
+                gap, before, there = builtin("-", end, start), builtin("<", start, end), builtin("=", start, end)
+                waiting = (builtin("\\/", before, builtin("/\\", there, c)) for c in conditions)
+                for is_ahead in (builtin("<=", start, end), before, *waiting):
+                    yield builtin("IF", is_ahead, gap, builtin("+", gap, size))
 
     @cached_property
     def sets(self) -> list[Template]:
@@ -156,9 +175,9 @@ class RankingVocabulary:
                 found = [Template(builtin("=", ref(ELEMENT), form), bounds) for form, bounds in whole]
                 for field, own in self._structure.parts(ref(ELEMENT), type_.args[0]):
                     found += formulas_about(self._structure, field, own)
-                found += self._about_head(part.term)
+                found += self._find_head_predicates(part.term)
                 out.append(
-                    (part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
+                    (part, _drop_duplicates([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
                 )
         return out
 
@@ -167,7 +186,7 @@ class RankingVocabulary:
         used = symbols_in(atom.term, definitions)
         return any(s.name in _HARD or (s in definitions and definitions[s].recursive) for s in used)
 
-    def _about_head(self, queue: Term) -> Iterator[Template]:
+    def _find_head_predicates(self, queue: Term) -> Iterator[Template]:
         variables = variables_in(queue, self._system.definitions)
         for formula in self._written:
             heads = (t for t in subterms(formula.term) if is_builtin(t, "Head"))
@@ -179,7 +198,7 @@ class RankingVocabulary:
 
     @cached_property
     def _written(self) -> list[Template]:
-        return _distinct(formulas_of_text(self._system, (*self._texts, self._system.next), self._types))
+        return _drop_duplicates(formulas_of_text(self._system, (*self._texts, self._system.next), self._types))
 
     def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
         """Whether all values of the variable are in the parameter's domain."""
@@ -202,9 +221,9 @@ class RankingVocabulary:
         return self._bounds[key]
 
 
-def _minus(a: Term, b: Term) -> Term:
+def _subtract(a: Term, b: Term) -> Term:
     return a if b == Num(0) else builtin("-", a, b)
 
 
-def _distinct(templates: Iterable[Template]) -> list[Template]:
+def _drop_duplicates(templates: Iterable[Template]) -> list[Template]:
     return list({normal(t): t for t in templates}.values())[:_MAX_TEMPLATES]

@@ -6,6 +6,7 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
+from tlaverify.search.infer.premises.constant_types import read_constant_type
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, pairwise, permutations, product
 
@@ -154,7 +155,7 @@ def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
 
 
 def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    """The types of numbers, Booleans, functions and sets, and the formulas about families of sets."""
+    """The type of each constant, and the formulas about families of sets and about graphs."""
     sorts = sorts_of(system)
     for constant, value in examples.items():
         term = ref(constant)
@@ -168,16 +169,31 @@ def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterato
             yield builtin("\\notin", term, builtin("BOOLEAN"))
         elif isinstance(value, Model | str) and sorts.of(constant).shape == "integer":
             yield builtin("\\notin", term, builtin("Int"))
-        elif isinstance(value, frozenset) and value:
-            if all(isinstance(e, int) for e in value):
-                negative = any(isinstance(e, int) and e < 0 for e in value)
-                yield builtin("\\subseteq", term, builtin("Int" if negative else "Nat"))
-            elif all(isinstance(e, frozenset) for e in value):
-                yield from _family(system, constant, value, examples)
-            elif all(isinstance(e, tuple) and len(e) == 2 for e in value):
-                yield from _graph(system, constant, examples)
-        elif isinstance(value, FiniteFunction):
-            yield from _function(constant, value, examples)
+        elif isinstance(value, frozenset | FiniteFunction) and value:
+            yield from _describe_collection(system, constant, examples)
+
+
+def _describe_collection(
+    system: SystemWithExamples, constant: Symbol, examples: dict[Symbol, Value]
+) -> Iterator[Term]:
+    value = examples[constant]
+    elements = list(value) if isinstance(value, frozenset) else []
+    if any(isinstance(element, Model | str) for element in elements):
+        return  # a set of names is a type itself
+    are_pairs = elements and all(isinstance(e, tuple) and len(e) == 2 for e in elements)
+    if are_pairs and (graph := list(_graph(system, constant, examples))):
+        yield from graph
+        return
+    type_ = read_constant_type(system, constant, examples)
+    if is_builtin(type_, "SUBSET"):
+        yield builtin("\\subseteq", ref(constant), type_.args[0])
+    elif type_ is not None:
+        yield builtin("\\in", ref(constant), type_)
+    if is_builtin(type_, "Seq"):
+        yield builtin("~", builtin("=", ref(constant), builtin("<<>>")))
+    members = [element for element in elements if isinstance(element, frozenset)]
+    if members and members == elements and all(a & b for a in members for b in members):
+        yield pairwise_intersection(system, ref(constant))
 
 
 def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
@@ -192,26 +208,6 @@ def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Val
             results = (ba, builtin("~", builtin("=", a, b)))
             facts = (bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
             yield from (within, *(f for f in facts if holds_in_model(system, f)))
-            return
-
-
-def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    r"""``Next \in [Node -> Node]``, or ``[Node -> SUBSET Node]``, for constant sets."""
-    sets = [(c, v) for c, v in examples.items() if isinstance(v, frozenset) and v]
-    arguments = next((c for c, elements in sets if elements == domain(value)), None)
-    if arguments is None:
-        return
-    values = frozenset(pairs(value).values())
-    if all(isinstance(v, int) and v >= 0 for v in values):
-        yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), builtin("Nat")))
-    members = [v for v in values if isinstance(v, frozenset)]
-    for other, elements in sets:
-        if values <= elements:
-            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), ref(other)))
-            return
-        if len(members) == len(values) and any(members) and all(m <= elements for m in members):
-            whole = builtin("SUBSET", ref(other))
-            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), whole))
             return
 
 
@@ -261,20 +257,6 @@ def _tables(
             value = Apply(symbol, (ref(key.symbol),))
             facts = (forall([key], builtin("\\in", value, values)) for values in sets)
             yield from (fact for fact in facts if holds_in_model(system, fact))
-
-
-def _family(
-    system: SystemWithExamples, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
-) -> Iterator[Term]:
-    """``Quorum \\subseteq SUBSET Node``, and that any two quorums meet."""
-    members = [e for e in value if isinstance(e, frozenset)]
-    union = frozenset[Value]().union(*members)
-    for other, whole in examples.items():
-        if isinstance(whole, frozenset) and whole >= union and whole:
-            yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
-            break
-    if all(a & b for a in members for b in members):
-        yield pairwise_intersection(system, ref(constant))
 
 
 def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:

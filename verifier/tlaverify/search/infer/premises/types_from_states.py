@@ -11,6 +11,8 @@ or they are the same few in all instances, as ``{0, 1}`` for a bit.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from tlaverify.kernel.term import Apply
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import reduce
 from typing import Final, TypeAlias
@@ -144,7 +146,8 @@ class ConstantSets:
 
     def __init__(self, system: TransitionSystem, instances: Sequence[Instance], whole: bool) -> None:
         self.whole: Final = whole
-        self.subtracts: Final = _subtracts(system)
+        self.of_constant = False
+        self.subtracts = _subtracts(system)
         self.fixed: Final = not any(isinstance(v, int) for i in instances for v in i.constants.values())
         self.known: Final[list[tuple[Term, tuple[frozenset[Value], ...]]]] = []
         self.single: Final[list[tuple[Term, tuple[Value, ...]]]] = []
@@ -158,6 +161,12 @@ class ConstantSets:
                 self.known.append((term, tuple(v for v in values if isinstance(v, frozenset))))
             elif all(isinstance(v, name) for v in values):
                 self.single.append((term, values))
+
+    def keep_for_constant(self, is_usable: Callable[[Term], bool]) -> None:
+        """Prepare for the type of a constant, which may only mention the usable terms."""
+        self.of_constant, self.subtracts = True, False
+        self.known[:] = [(term, sets) for term, sets in self.known if is_usable(term)]
+        self.single[:] = [(term, values) for term, values in self.single if is_usable(term)]
 
     def equal(self, seen: Iterable[Seen]) -> Term | None:
         """The first constant set that equals each of the given sets in its instance."""
@@ -252,6 +261,10 @@ def _kind(value: Value) -> str:
 
 
 def _numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
+    for name, values in sets.known if sets.of_constant else ():
+        is_declared = isinstance(name, Apply) and name.op.kind is Kind.CONSTANT
+        if is_declared and all(number in values[i] for i, number in seen):
+            return [name]  # the model numbers its nodes
     places = sorted({i for i, _ in seen})
     known = sets.equal((i, frozenset(v for j, v in seen if j == i)) for i in places) if sets.whole else None
     if known is not None:

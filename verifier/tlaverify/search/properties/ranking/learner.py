@@ -73,6 +73,8 @@ class RankingLearner:
         self._broken: Final[dict[Component, int]] = {}
         self._cases: Final[dict[FairAction, list[Helpful]]] = {}
         self._helpful: Final[dict[FairAction, Helpful | None]] = {}
+        self._unranked = 0
+        """The steps that the last failed ranking has left."""
 
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
@@ -104,7 +106,14 @@ class RankingLearner:
                 left &= ~self._excludes(component)
             if not left:
                 return self._shorten_ranking(replace(ranking, components=tuple(components)))
+            self._unranked = left
         return None
+
+    def list_unranked_actions(self) -> tuple[str, ...]:
+        """After ``learn`` has failed: the actions whose steps may repeat for ever, as far as it can tell."""
+        moving = self._unranked & self._table.truth(builtin("UNCHANGED", self._system.subscript)).false
+        actions = (action for action in self._system.actions if moving & self._table.truth(action.closed).true)
+        return tuple(dict.fromkeys(action.name for action in actions))
 
     def _start(self, ranking: Ranking) -> int:
         """The steps that are left before the first component."""
@@ -152,6 +161,7 @@ class RankingLearner:
             self._shrinking(),
             self._measures_with_cases(left, quantified=True),
             self._frontiers(),
+            self._list_ring_measures(),
         )
         return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
 
@@ -231,6 +241,12 @@ class RankingLearner:
         for quantified in (False, True):
             for bounds, atom in self._terms(self._vocabulary.cumulative, quantified):
                 yield from (Monotone(bounds, negation(atom)), Monotone(bounds, atom))
+
+    def _list_ring_measures(self) -> Iterator[Component]:
+        for place in self._bounds:
+            conditions = _distinct(self._table, self._literals)[:_MAX_CASES]
+            for distance in self._vocabulary.list_ring_distances(place, conditions):
+                yield _make_measure((), distance)
 
     def _shrinking(self) -> Iterator[Component]:
         for quantified in (False, True):
@@ -354,9 +370,7 @@ class RankingLearner:
             for offset in (0, 1):
                 for bounds, term in numbers:
                     value = builtin("+", term, Num(offset)) if offset else term
-                    yield Measure(
-                        bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value
-                    )
+                    yield _make_measure(bounds, value)
 
         return _Lazy(measures)
 
@@ -385,6 +399,11 @@ class _Lazy(dict[bool, list[_T]]):
 
     def __missing__(self, quantified: bool) -> list[_T]:
         return self.setdefault(quantified, list(self._compute(quantified)))
+
+
+def _make_measure(bounds: tuple[Bound, ...], value: Term) -> Measure:
+    """The rank is a natural number in every state, so the proof needs no invariant for that."""
+    return Measure(bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value)
 
 
 def _among(label: Term, values: Sequence[Term]) -> Term:

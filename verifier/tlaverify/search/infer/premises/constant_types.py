@@ -1,0 +1,63 @@
+r"""Read the type of a constant from its value in a TLC model, however nested that value is.
+
+    Route = ("pay" :> [backend |-> "b1", attempts |-> 1])    [Path -> [attempts : Nat, backend : Backend]]
+
+The type becomes an assumption, so it must keep no accident of the model: no length, and no list of names.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.premises.types_from_states import ConstantSets, type_of
+
+
+def read_constant_type(
+    system: SystemWithExamples, constant: Symbol, examples: Mapping[Symbol, Value]
+) -> Term | None:
+    """A set that contains the constant's value; None if its parts have no names.
+
+    examples  the values of the constants that the specification uses.
+    """
+    value = examples[constant]
+    if isinstance(value, frozenset) and all(isinstance(element, int) for element in value):
+        is_natural = all(isinstance(element, int) and element >= 0 for element in value)
+        return builtin("SUBSET", builtin("Nat" if is_natural else "Int"))
+    try:
+        sets = ConstantSets(system, [Instance(system, {**system.examples, **system.atoms})], whole=False)
+    except NotExplored:
+        return None
+    texts = reached([conjunction([system.init, system.next])], system.own)
+    written = {term for text in texts for term in subterms(text)} | set(map(ref, examples))
+    is_sequence = any(is_builtin_of(t, ("Len", "DOMAIN")) and t.args == (ref(constant),) for t in written)
+
+    def is_usable(name: Term) -> bool:
+        if is_sequence and is_builtin(unfold_head(name, system.definitions), ".."):
+            return False  # its length equals another constant only by chance
+        return name in written and constant not in symbols_in(name, system.definitions)
+
+    sets.keep_for_constant(is_usable)
+    type_ = type_of([(0, value)], sets)
+    if type_ is None or any(t == builtin("{}") or is_builtin(t, "UNION") for t in subterms(type_)):
+        return None  # the model has no example of some part, or no name for a domain
+    return _drop_accidents(type_, written, in_set=False)
+
+
+def _drop_accidents(type_: Term, written: set[Term], in_set: bool) -> Term:
+    """Allow any length and any string, apart from tuples in a set and the labels of the specification."""
+    if type_ in written:
+        return type_
+    if is_builtin(type_, "{}") and any(isinstance(e, Str) and e not in written for e in type_.args):
+        return builtin("STRING")
+    if is_builtin(type_, "\\X") and len(set(type_.args)) == 1 and not in_set:
+        type_ = builtin("Seq", type_.args[0])
+    has_elements = is_builtin_of(type_, ("SUBSET", "Seq"))
+    return map_children(type_, lambda part: _drop_accidents(part, written, has_elements))
