@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import count
@@ -24,6 +25,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.load import own_folders
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.results import CheckKind, Violation
+from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.read import in_module
@@ -68,6 +70,7 @@ class InvariantSearch:
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
+    is_costly                   tells whether the states of the TLC model are slow to compute.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -80,6 +83,7 @@ class InvariantSearch:
     proof_file: Path | None
     status: Callable[[str], None]
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
+    is_costly: Callable[[], bool] = lambda: False
     partial: bool = False
     cache: SqliteCache | None = None
     with_switches: bool = False
@@ -280,6 +284,9 @@ class InvariantSearch:
         ):
             return None
         states = self.explored()
+        if states is not None and self.is_costly():
+            with suppress(NotExplored):
+                return ModelStates(small_instances(self.assuming()[0], 2)[0].constants)
         return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
 
     def _open_system(

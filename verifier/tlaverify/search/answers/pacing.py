@@ -11,7 +11,11 @@ from tlaverify.models.modelcheck.results import ASSERTIONS
 from tlaverify.search.answers.subject import Subject
 from tlaverify.search.engine.turns import seconds_spent
 
+_PROBED_STATES: Final = 20
+_COSTLY_SECONDS: Final = 0.5
+"""If the first few states take so long, a search cannot afford the hundreds that it needs as evidence."""
 _FIRST_STATES: Final = 500
+"""Most models have these within a tenth of a second."""
 _MAX_GROWTH: Final = 4.0
 _MIN_GROWTH: Final = 1.3
 """The factors by which a step raises the limit.  Each step repeats the liveness check."""
@@ -22,6 +26,7 @@ class PacedExploration:
 
     limit  the number of states that have been asked for or found.
     spent  the nominal seconds that they took.
+    is_costly  whether the searches should use a smaller instance.
     """
 
     def __init__(self, exploration: Exploration, max_states: int, parallel: bool = False) -> None:
@@ -30,6 +35,7 @@ class PacedExploration:
         self._exploration, self._max_states = exploration, max_states
         self.limit = 0
         self.spent = 0.0
+        self.is_costly = False
 
     def step(self, states: int, seconds: float = inf) -> bool:
         """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
@@ -37,8 +43,15 @@ class PacedExploration:
         growth = min(_MAX_GROWTH, seconds / self.spent) if self.spent else _MAX_GROWTH
         if self.limit >= states or growth < _MIN_GROWTH:
             return False
-        self.limit = min(states, max(_FIRST_STATES, int(growth * self.limit)))
+        self.limit = min(
+            states,
+            int(growth * self.limit) if self.is_costly else max(_FIRST_STATES, int(growth * self.limit)),
+        )
         began = seconds_spent()
+        if not self.spent and self.limit > _PROBED_STATES:
+            self._exploration.explore(_PROBED_STATES, interim=True)
+            self.is_costly = seconds_spent() - began > _COSTLY_SECONDS
+            self.limit = _PROBED_STATES if self.is_costly else self.limit
         self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += seconds_spent() - began
         self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))

@@ -5,7 +5,6 @@ The exploration and the search for each check are jobs of one scheduler (``engin
 
 from __future__ import annotations
 
-from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -49,6 +48,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 from tlaverify.search.answers.opening import open_exploration
 from tlaverify.search.answers.pacing import PacedExploration, has_assertions
 from tlaverify.search.answers.subject import Question, Subject, read_subject
@@ -340,6 +340,9 @@ class _Session:
             proof_file=options.proof_file,
             status=listener.status,
             explored=self._explored_states,
+            is_costly=lambda: (
+                self._exploration is not None and (self._paced.is_costly or not self._paced.spent)
+            ),
             partial=options.partial,
             cache=options.cache,
             with_switches=not self._question.assumed,

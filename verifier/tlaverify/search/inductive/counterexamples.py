@@ -37,6 +37,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
+from tlaverify.search.inductive.nearby import NearbySearch
 from tlaverify.search.inductive.proof import CellKey, columns_of
 from tlaverify.solvers.incremental import Open
 from tlaverify.solvers.minimal import minimal
@@ -49,7 +50,7 @@ class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
     SMALLEST = "smallest scopes"
-    LARGER = "three elements and three numbers"
+    LARGER = "three elements and three numbers, and near reachable states"
     ALL = "all scopes"
     """Those of ``verify explain``, and the scopes that the models of solvers suggest."""
 
@@ -87,6 +88,7 @@ class CounterexampleSearch:
         self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
         self._columns: Final = columns_of(system)
+        self._nearby: Final = NearbySearch(system)
 
     def refine(
         self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
@@ -146,7 +148,12 @@ class CounterexampleSearch:
             if scopes is Scopes.ALL:
                 return find_counterexample(obligation, SCOPES, where=self._where)
             bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
-            return find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
+            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
+            if found or scopes is Scopes.SMALLEST or self._columns[key.column].action is None:
+                return found
+            target = self._formulas[key.conjunct]
+            invariant = [*given, *(self._formulas[name] for name in premises), target]
+            return self._nearby.find(obligation, invariant, target, key.column - 1)
 
         return self._checker.search_unless_failed(scopes.value, obligation, search)
 

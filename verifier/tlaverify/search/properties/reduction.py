@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.binders import bind
-from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import ref
-from tlaverify.search.infer.problem.choices import choose_extremum
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from tlaverify.kernel.binders import bind, lambda_
 from tlaverify.kernel.mentions import mentions_next, reached, variables_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -26,10 +23,12 @@ from tlaverify.kernel.term import (
     disjunction,
     is_builtin,
     negation,
+    ref,
 )
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.grammar.choices import choose_extremum
 from tlaverify.search.properties.enabling import without_enabled
 from tlaverify.search.properties.graphs import StateGraph, StepTable
 from tlaverify.search.properties.parts import (
@@ -278,8 +277,10 @@ class Reducer:
             if not is_numbered or table.holds(implies(start, own_step)):
                 continue
             for least in (True, False):
-                end = choose_extremum(pending, lambda number: number, least)
-                moves = conjunction([builtin("\\in", end, domain), substitute(helpful.region, {process: end})])
+                end = choose_extremum(pending, lambda_([process], ref(process)), least)
+                moves = conjunction(
+                    [builtin("\\in", end, domain), substitute(helpful.region, {process: end})]
+                )
                 if table.holds(implies(start, moves)):
                     return [moves]
         return []

@@ -152,10 +152,16 @@ class RankingVocabulary:
             return
         first, last = ring.args
         size = last if first == Num(1) else builtin("+", _subtract(last, first), Num(1))
-        cursors = [p.term for p, type_ in self._parts if self._structure.is_number(type_) and not p.parameters]
+        cursors = [
+            p.term for p, type_ in self._parts if self._structure.is_number(type_) and not p.parameters
+        ]
         for cursor in cursors:
             for start, end in permutations((cursor, ref(place.symbol))):
-                gap, before, there = builtin("-", end, start), builtin("<", start, end), builtin("=", start, end)
+                gap, before, there = (
+                    builtin("-", end, start),
+                    builtin("<", start, end),
+                    builtin("=", start, end),
+                )
                 waiting = (builtin("\\/", before, builtin("/\\", there, c)) for c in conditions)
                 for is_ahead in (builtin("<=", start, end), before, *waiting):
                     yield builtin("IF", is_ahead, gap, builtin("+", gap, size))
@@ -177,7 +183,12 @@ class RankingVocabulary:
                     found += formulas_about(self._structure, field, own)
                 found += self._find_head_predicates(part.term)
                 out.append(
-                    (part, _drop_duplicates([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
+                    (
+                        part,
+                        _drop_duplicates(
+                            [*found, *(Template(negation(f.term), f.parameters) for f in found)]
+                        ),
+                    )
                 )
         return out
 
@@ -198,7 +209,9 @@ class RankingVocabulary:
 
     @cached_property
     def _written(self) -> list[Template]:
-        return _drop_duplicates(formulas_of_text(self._system, (*self._texts, self._system.next), self._types))
+        return _drop_duplicates(
+            formulas_of_text(self._system, (*self._texts, self._system.next), self._types)
+        )
 
     def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
         """Whether all values of the variable are in the parameter's domain."""

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh, instantiate
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.lazy import INT, NAT
@@ -26,6 +27,8 @@ _MAX_UNCOUNTED_SIZE: Final = 16
 """A loop over a larger set charges each iteration to the step budget (``computed.steps``)."""
 
 
+_ELEMENTS_PER_CHARGE: Final = 256
+"""A charge for each element would slow the loop down."""
 _MAX_CACHED_SIZE: Final = 512
 """Constant sets up to this size, such as the quorums, are enumerated once and reused by every loop."""
 
@@ -135,6 +138,9 @@ def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tupl
         if isinstance(found, LazySet) and 0 < (found.size() or 0) <= _MAX_CACHED_SIZE:
             with suppress(Exception):  # the failure is reported where the elements are needed
                 return w.keep(tuple(w.names["each"](found))), element_of(found)
+        if isinstance(found, LazySet) and (found.size() or 0) > _MAX_CACHED_SIZE:
+            elements = f"{'reached' if ordered else 'items'}({w.raw(domain, here)})"
+            return f"{w.keep(_charge_by_size)}({elements})", element_of(found)
         if found in (INT, NAT):
             return f"{'reached' if ordered else 'items'}({w.keep(found)})", element_of(found)
     elif is_builtin(domain, "..") and w.facts.definition(domain) is None:
@@ -144,6 +150,14 @@ def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tupl
         return f"arguments({tracked.for_domain(w, domain.args[0], here)})", Var("")
     known = element_of(w.constant(domain)) if w.facts.constant(domain) else Var("")
     return f"{'reached' if ordered else 'items'}({w.raw(domain, here)})", known
+
+
+def _charge_by_size(elements: Iterable[object]) -> Iterator[object]:
+    """Each loop over a large set builds its elements anew, and usually reads all their parts."""
+    for number, element in enumerate(elements, 1):
+        if not number % _ELEMENTS_PER_CHARGE and isinstance(element, Sized):
+            charge(Operation.EVALUATION, _ELEMENTS_PER_CHARGE * len(element))
+        yield element
 
 
 def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:

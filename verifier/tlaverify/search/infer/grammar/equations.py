@@ -16,7 +16,7 @@ from fractions import Fraction
 from functools import reduce
 from itertools import combinations
 from math import gcd, lcm
-from typing import Final
+from typing import Any, Final
 
 from tlaverify.kernel.binders import bind, open_bind, placeholder
 from tlaverify.kernel.mentions import reached, variables_in
@@ -43,7 +43,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.from_types import formulas_of_types
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.infer.problem.sums import sums_in
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.samples.sample import Sample
 
@@ -77,7 +77,11 @@ def formulas_of_equations(
         if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
     ]
     predicates = (ref(s) for s in system.own if not s.arity)
-    sums = sums_in([goal, system.next, *predicates], system.definitions)
+    sums = [
+        fold
+        for site, fold in find_folds([goal, system.next, *predicates], system)
+        if fold.summand and not site.scope
+    ]
     numbers += (Template(found.call) for found in sums)
     if not numbers and len(lengths) < 2:
         return
@@ -95,7 +99,7 @@ def formulas_of_equations(
         state = set(own.terms((*numbers, *lengths)))
         for sides in _equations(terms, own, samples):
             if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
-                yield Template(_equation(sides), own.bounds)
+                yield Template(write_equation(sides), own.bounds)
 
 
 def _constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
@@ -134,6 +138,11 @@ def _finite(system: TransitionSystem) -> frozenset[Term]:
     """The sets that are assumed to be finite."""
     parts = (t for s in system.assumed for t in subterms(s))
     return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
+
+
+def is_known_finite(sort: Term, system: TransitionSystem) -> bool:
+    """Whether the set is finite by its form or by an assumption."""
+    return _is_finite(sort, _finite(system), TypeStructure(system.definitions))
 
 
 def _is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> bool:
@@ -176,9 +185,17 @@ def _equations(
     values = [_values(term, own, samples) for term in terms]
     known = [i for i, column in enumerate(values) if column is not None]
     rows = list(dict.fromkeys(zip(*(values[i] for i in known), strict=True)))
+    return solve_equations([terms[i] for i in known], rows)
+
+
+def solve_equations(terms: Sequence[Term], rows: list[tuple[Any, ...]]) -> Iterator[list[tuple[Term, int]]]:
+    """The short linear equations that hold in all rows.  A row has an integer for each term.
+
+    Each equation is a list of terms with their coefficients, whose weighted sum is zero.
+    """
     some = rows[:: max(1, len(rows) // _INITIAL_ROWS)]
     while True:
-        found = _null_space(some, len(known))
+        found = _null_space(some, len(terms))
         wrong = next(
             (row for row in rows for s in found if sum(a * b for a, b in zip(row, s, strict=True))), None
         )
@@ -186,7 +203,7 @@ def _equations(
             break
         some.append(wrong)
     for solution in (*found, *_shorter_combinations(found)):
-        sides = _join_counts([(terms[known[i]], factor) for i, factor in enumerate(solution) if factor])
+        sides = _join_counts([(terms[i], factor) for i, factor in enumerate(solution) if factor])
         if len(sides) <= _MAX_EQUATION_TERMS:
             yield sides
 
@@ -260,7 +277,7 @@ def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
     return [vector for vector in basis if max(map(abs, vector)) <= _MAX_COEFFICIENT]
 
 
-def _equation(sides: Sequence[tuple[Term, int]]) -> Term:
+def write_equation(sides: Sequence[tuple[Term, int]]) -> Term:
     """The equation ``2 * a + b = c`` for the coefficients 2, 1 and -1."""
     more = [_times(t, n) for t, n in sides if n > 0]
     less = [_times(t, -n) for t, n in sides if n < 0]

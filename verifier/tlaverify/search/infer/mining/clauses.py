@@ -13,7 +13,6 @@ from dataclasses import dataclass, replace
 from functools import reduce
 from itertools import accumulate, islice
 from operator import and_, or_
-from random import Random
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
@@ -28,12 +27,12 @@ from tlaverify.search.infer.mining.literals import (
     Scope,
     column_of,
     rows_of,
+    sample_rows,
 )
 from tlaverify.search.infer.mining.paths import close
 from tlaverify.search.infer.mining.walks import Walks
 
 _ROWS: Final = 700
-_ROWS_PER_STATE: Final = 3
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
 _FIRST_ROWS: Final = 60
 _MAX_NODES: Final = 60_000
@@ -85,14 +84,7 @@ class _Table:
 
     def __init__(self, scope: Scope, vocabulary: LiteralSet, evidence: Sequence[Walks]) -> None:
         self.scope: Final = scope
-        chance, rows = Random(1), list[Row]()
-        states = [(walks, state) for walks in evidence for state in walks.states]
-        chance.shuffle(states)
-        for walks, state in states[:_ROWS]:
-            own = rows_of(walks, state, scope)
-            rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
-            if len(rows) >= _ROWS:
-                break
+        rows = sample_rows(scope, evidence, _ROWS)
         self._size = len(rows)
         # Most helpers have no value for most arguments, which a few rows show.
         terms = (term for term in vocabulary.terms(scope) if column_of(term, scope, rows[:_FIRST_ROWS]))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import combinations, islice, permutations, product
+from random import Random
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -42,6 +43,8 @@ Column: TypeAlias = dict[Value, int]
 
 _MAX_VARIABLES: Final = 4
 """A scope has a row for each binding, and their number grows exponentially with the variables."""
+_ROWS_PER_STATE: Final = 3
+"""The rows of one state resemble each other."""
 _MAX_HELPERS: Final = 12
 """Each helper adds literals to the scopes, and each literal is evaluated in all states."""
 _MAX_LABELS: Final = 30
@@ -235,6 +238,19 @@ def rows_of(walks: Walks, state: State, scope: Scope) -> list[Row]:
         rows = [(*row, element) for row in rows for element in elements(state, *row)]
     charge(Operation.LEARNER_NODE, 1 + len(rows) // 20)
     return [(walks, state, row) for row in rows]
+
+
+def sample_rows(scope: Scope, evidence: Sequence[Walks], count: int) -> list[Row]:
+    """About so many rows from random reachable states."""
+    chance, rows = Random(1), list[Row]()
+    states = [(walks, state) for walks in evidence for state in walks.states]
+    chance.shuffle(states)
+    for walks, state in states[:count]:
+        own = rows_of(walks, state, scope)
+        rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
+        if len(rows) >= count:
+            break
+    return rows
 
 
 def column_of(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:

@@ -189,22 +189,26 @@ class Walks:
                 raise Violated(trace)
 
 
-def evidence(problem: Problem) -> list[Walks]:
-    """Walks in the user's model and in two or three other instances, as far as they can be explored."""
+def evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
+    """Walks in the user's model and in two or three other instances, as far as they can be explored.
+
+    share  multiplies the number of states, and the work.
+    """
+    states, seconds = int(share * _STATES), share * _SECONDS
     system, found = problem.system, []
     if (model := problem.model) is not None:
         with suppress(*FAILURES):
             known = [tuple(state[v] for v in system.variables) for state in model.states]
-            found.append(Walks(instance_of(problem, model.constants), known[:: len(known) // _STATES + 1]))
-            found[-1].walk()
+            found.append(Walks(instance_of(problem, model.constants), known[:: len(known) // states + 1]))
+            found[-1].walk(states, seconds)
     for switch, (sets, numbers) in enumerate(_SIZES, 1):
-        if switch > 2 and sum(len(walks.states) for walks in found) > 2 * _STATES:
+        if switch > 2 and sum(len(walks.states) for walks in found) > 2 * states:
             break
         with suppress(*FAILURES):
             instance = _resize_instance(problem, cycle(sets), cycle(numbers), switch)
             if all(instance.constants != other.instance.constants for other in found):
                 found.append(Walks(instance))
-                found[-1].walk()
+                found[-1].walk(states, seconds)
     return [walks for walks in found if walks.states]
 
 

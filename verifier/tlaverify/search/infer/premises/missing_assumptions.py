@@ -22,8 +22,8 @@ from tlaverify.kernel.term import (
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.problem.counting import counted_sets
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.sums import sums_in
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
 _STRUCTURES: Final = ("RECSET", "\\X", "[->]", "Seq")
@@ -71,7 +71,7 @@ def _finite(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
     """``IsFiniteSet(S)`` for declared sets S whose cardinality, or that of a subset, is mentioned."""
     found: dict[Term, None] = {}
     for formula in formulas:
-        ranges = (s.range for s in sums_in([formula], problem.system.definitions) if s.over == "set")
+        ranges = (fold.range for _, fold in find_folds([formula], problem.system) if fold.over == "set")
         for counted in (*counted_sets(formula, problem.system.definitions), *ranges):
             whole = counted
             if isinstance(counted, Bind) and counted.bounds[0].domain is not None:

@@ -6,7 +6,6 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
-from tlaverify.search.infer.premises.constant_types import read_constant_type
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, pairwise, permutations, product
 
@@ -31,15 +30,17 @@ from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.sorts import Sort
-from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import cardinality_of
 from tlaverify.search.infer.grammar.families import pairwise_intersection
+from tlaverify.search.infer.premises.constant_types import read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import unused_name
-from tlaverify.search.infer.problem.sums import sums_in
 
 
 def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
@@ -61,8 +62,9 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
     counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
-    added = any(found.over == "set" for found in sums_in([system.next, goal], system.definitions))
-    if counted or added or (counts_down and cardinality_of(system) is not None):
+    added = any(fold.over == "set" for _, fold in find_folds([system.next, goal], system))
+    chooses = find_choices((system.next, goal), system) and cardinality_of(system) is not None
+    if counted or added or chooses or (counts_down and cardinality_of(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())

@@ -11,9 +11,7 @@ or they are the same few in all instances, as ``{0, 1}`` for a bit.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from tlaverify.kernel.term import Apply
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import reduce
 from typing import Final, TypeAlias
 
@@ -21,6 +19,7 @@ from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import (
+    Apply,
     Bind,
     Binder,
     Bound,

@@ -112,7 +112,9 @@ class RankingLearner:
     def list_unranked_actions(self) -> tuple[str, ...]:
         """After ``learn`` has failed: the actions whose steps may repeat for ever, as far as it can tell."""
         moving = self._unranked & self._table.truth(builtin("UNCHANGED", self._system.subscript)).false
-        actions = (action for action in self._system.actions if moving & self._table.truth(action.closed).true)
+        actions = (
+            action for action in self._system.actions if moving & self._table.truth(action.closed).true
+        )
         return tuple(dict.fromkeys(action.name for action in actions))
 
     def _start(self, ranking: Ranking) -> int:

@@ -1,0 +1,328 @@
+r"""Conjecture lemmas of a few common forms from reachable states.  This needs no search.
+
+    sent[s] = applied[s] + Len(socket[s])                       linear equations, also with positions
+    logged = stored \o batch \o buffer                          concatenations and prefixes
+    phase[c] = "granted" => askedAt[c] + Term <= busyUntil      bounds, under one guard
+    table[k] = "done" => \E i \in DOMAIN log : log[i].key = k   references between tables, and unique keys
+
+Source: Ernst et al., "The Daikon system for dynamic detection of likely invariants" (2007).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property, partial, reduce
+from itertools import combinations, permutations, product
+from typing import Final, NamedTuple
+
+from tlaverify.kernel.binders import exists, forall
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.rewrite import map_children, substitute, subterms
+from tlaverify.kernel.term import Apply, Num, Str, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.models.evaluate.values import Boolean
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.grammar.choices import find_choices
+from tlaverify.search.infer.grammar.equations import solve_equations, write_equation
+from tlaverify.search.infer.grammar.units import TermUnits
+from tlaverify.search.infer.mining.columns import Columns
+from tlaverify.search.infer.mining.literals import MinedComparison
+from tlaverify.search.infer.mining.paths import Path, Paths, close
+from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.mining.written_terms import written_terms
+from tlaverify.search.infer.problem.folds import find_folds
+
+_MAX_VARIABLES: Final = 3
+"""A scope has a row for each binding, and their number grows exponentially with the variables."""
+_MAX_NUMBERS: Final = 30
+"""Gaussian elimination is cubic in the number of terms."""
+_MAX_OPERANDS: Final = 7
+"""The terms of which all triples are tried: sequences to concatenate, or numbers to add."""
+_MAX_LABELS: Final = 30
+"""A term with more values than this is data, and no guard."""
+
+
+class _Atom(NamedTuple):
+    """A formula, and the rows in which it is true."""
+
+    formula: Term
+    rows: int
+
+
+class Conjectures:
+    """The conjectures about one system.  They hold in a sample of the evidence; the strongest come first."""
+
+    def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
+        self._evidence, self._goals, self._system = evidence, goals, evidence[0].instance.system
+        self._paths = [path for root in paths.roots.values() for path in root.descendants()]
+        sites = [site for site, _ in find_folds([*goals, self._system.next], self._system)]
+        units = TermUnits(self._system, goals)
+        shifted = [term for term in written_terms(self._system, goals, paths, units) if is_builtin(term, "+")]
+        scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
+        tables = (Columns(scope, self._paths, sites, evidence) for scope in sorted(scopes, key=len))
+        self._scopes = [_ScopeConjectures(table, paths, units, shifted) for table in tables if table.every]
+
+    @cached_property
+    def laws(self) -> list[Term]:
+        """The equations without a guard.  They seldom hold by chance."""
+        return [law for scope in self._scopes for law in scope.list_laws()]
+
+    @cached_property
+    def all(self) -> list[Term]:
+        choices = find_choices((*self._goals, self._system.next), self._system)
+        found = [*self.laws, *(choice.site.close(choice.has_candidate) for choice in choices)]
+        found += (formula for scope in self._scopes for formula in scope.list_unguarded())
+        found += (formula for goal in self._goals for formula in self._widen_labels(goal))
+        found += (formula for scope in self._scopes for formula in scope.list_guarded())
+        return list(dict.fromkeys(found))
+
+    def _widen_labels(self, goal: Term) -> Iterator[Term]:
+        """What the goal says about one label often holds at the labels before it, too."""
+
+        def expand(term: Term) -> Term:
+            is_about_state = variables_in(term, self._system.definitions)
+            return map_children(unfold_head(term, self._system.own), expand) if is_about_state else term
+
+        goal = expand(goal)
+        tests = (term for term in subterms(goal) if is_builtin(term, "="))
+        for label in dict.fromkeys(t.args[1].value for t in tests if isinstance(t.args[1], Str)):
+            labels = [label]
+            for other in next((own for own in map(_list_labels, self._paths) if label in own), []):
+                wider = _replace_label([*labels, other], goal)
+                if other != label and all(walks.counterexample(wider) is None for walks in self._evidence):
+                    labels.append(other)
+            if len(labels) > 1:
+                yield _replace_label(labels, goal)
+
+
+def _list_labels(path: Path) -> list[str]:
+    return sorted({value for _, value in path.values if isinstance(value, str)})[:_MAX_LABELS]
+
+
+def _replace_label(labels: Sequence[str], term: Term) -> Term:
+    """Let each test for the first label accept all of them."""
+    if is_builtin(term, "=") and term.args[1] == Str(labels[0]):
+        return _test_labels(term.args[0], labels)
+    return map_children(term, partial(_replace_label, labels))
+
+
+def _test_labels(term: Term, labels: Sequence[str]) -> Apply:
+    if len(labels) == 1:
+        return builtin("=", term, Str(labels[0]))
+    return builtin("\\in", term, builtin("{}", *map(Str, sorted(labels))))
+
+
+class _ScopeConjectures:
+    """The conjectures that quantify over one scope.  ``shifted`` are terms such as ``askedAt[c] + Term``."""
+
+    def __init__(self, table: Columns, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
+        self._table, self._paths, self._units = table, paths, units
+        self._shifted = [term for term in shifted if term.free <= {bound.symbol for bound in table.scope}]
+        self._numbers = table.select(int)[:_MAX_NUMBERS]
+        self._labels = [
+            term
+            for term in table.select(str)
+            if 1 < len(table[term]) <= _MAX_LABELS and term not in table.keys
+        ]
+
+    def list_laws(self) -> Iterator[Term]:
+        table = self._table
+        numbers = list(filter(table.is_total, self._numbers))
+        if not all(map(table.is_constant, numbers)):
+            counts = [count for count in table.list_counts() if table.is_total(count)]
+            terms = [Num(1), *numbers, *counts][:_MAX_NUMBERS]
+            rows = list(dict.fromkeys(zip(*map(table.list_values, terms), strict=True)))
+            charge(Operation.LEARNER_NODE, len(rows) + len(terms) ** 2)
+            for sides in solve_equations(terms, rows):
+                used = [term for term, _ in sides]
+                if table.is_own(*used) and any(t in numbers and not table.is_constant(t) for t in used):
+                    yield close(table.scope, write_equation(sides))
+        yield from (close(table.scope, equation) for equation in self._find_concatenations())
+
+    def list_unguarded(self) -> Iterator[Term]:
+        table = self._table
+        for atom in self._atoms:
+            if atom.rows == table.every and table.is_own(atom.formula):
+                yield close(table.scope, atom.formula)
+        yield from self._list_unique_keys()
+
+    def list_guarded(self) -> Iterator[Term]:
+        table = self._table
+        atoms = [atom for atom in self._atoms if atom.rows not in (0, table.every)]
+        charge(Operation.LEARNER_NODE, len(atoms) * (1 + len(self._labels)))
+        for atom in atoms:
+            parts = set(subterms(atom.formula))
+            guards = [flag.formula for flag in self._flags if not flag.rows & ~atom.rows and flag != atom]
+            for term in filter(table.is_total, self._labels):
+                labels = [str(label) for label, rows in table[term].items() if not rows & ~atom.rows]
+                is_tautology = term in parts and any(
+                    isinstance(part, Str) and part.value in labels for part in parts
+                )
+                if labels and not is_tautology:
+                    guards.append(_test_labels(term, labels))
+            for guard in guards:
+                if table.is_own(guard, atom.formula):
+                    yield close(table.scope, builtin("=>", guard, atom.formula))
+
+    @cached_property
+    def _atoms(self) -> list[_Atom]:
+        formulas = [*self._list_prefixes(), *self._list_witnesses(), *self._tests]
+        formulas += map(negation, self._tests)
+        return [
+            *self._list_equalities(),
+            *self._list_label_sets(),
+            *self._list_bounds(),
+            *map(self._evaluate, formulas),
+        ]
+
+    @cached_property
+    def _tests(self) -> list[Term]:
+        """The Booleans, and the tests for None, for emptiness and for membership."""
+        table = self._table
+        tests = table.select(Boolean)
+        for term in table.terms:
+            tests += (
+                builtin("=", term, name)
+                for name, values in self._paths.sets.single
+                if values[0] in table[term] and variables_in(term, table.system.definitions)
+            )
+        tests += (builtin("=", sequence, builtin("<<>>")) for sequence in table.sequences)
+        for whole in table.select(frozenset):
+            members = {member for value in table[whole] if isinstance(value, frozenset) for member in value}
+            tests.append(builtin("=", whole, builtin("{}")))
+            elements = (
+                term
+                for term in table.terms
+                if not members.isdisjoint(table[term]) and not table.is_constant(term)
+            )
+            tests += (
+                builtin("\\in", term, whole)
+                for term in elements
+                if term in table.keys or term not in self._numbers
+            )
+        return tests
+
+    @cached_property
+    def _flags(self) -> list[_Atom]:
+        """The tests and their negations that can be guards."""
+        total = filter(self._table.is_total, self._tests)
+        flags = (self._evaluate(formula) for test in total for formula in (test, negation(test)))
+        return [flag for flag in flags if flag.rows]
+
+    def _evaluate(self, formula: Term) -> _Atom:
+        if is_builtin(formula, "~"):
+            (test,) = formula.args
+            return _Atom(formula, sum(self._table[test].values()) & ~self._table.find_true_rows(test))
+        return _Atom(formula, self._table.find_true_rows(formula))
+
+    def _compare(self, relation: str, left: Term, right: Term) -> tuple[int, int]:
+        charge(Operation.LEARNER_NODE)
+        return MinedComparison(relation, left, right).bits(self._table[left], self._table[right])
+
+    def _are_related(self, left: Term, right: Term) -> bool:
+        """Whether the specification may compare the numbers.  Others are ordered only by chance."""
+        table = self._table
+        if table.is_constant(left) and table.is_constant(right):
+            return False
+        one, other = (self._units.unit(side, table.scope) for side in (left, right))
+        return one is None or other is None or one.representative is other.representative
+
+    def _list_equalities(self) -> Iterator[_Atom]:
+        table = self._table
+        for left, right in combinations(table.terms, 2):
+            shared = table[left].keys() & table[right].keys()
+            if len(shared) > 1 and (left not in self._numbers or self._are_related(left, right)):
+                yield _Atom(
+                    table.add_conditions(builtin("=", left, right)), self._compare("=", left, right)[0]
+                )
+        for number in self._numbers:
+            yield _Atom(table.add_conditions(builtin("=", number, Num(0))), table[number].get(0, 0))
+
+    def _list_label_sets(self) -> Iterator[_Atom]:
+        """The labels that a term has under each guard."""
+        table = self._table
+        regions = [table.every, *(flag.rows for flag in self._flags)]
+        regions += (rows for term in self._labels for rows in table[term].values())
+        for term in (t for t in table.select(str) if t not in table.keys and len(table[t]) <= _MAX_LABELS):
+            sets = (tuple(str(v) for v, rows in table[term].items() if rows & region) for region in regions)
+            for labels in sorted(dict.fromkeys(filter(None, sets)), key=len):
+                yield _Atom(
+                    table.add_conditions(_test_labels(term, labels)), sum(table[term][v] for v in labels)
+                )
+
+    def _list_bounds(self) -> Iterator[_Atom]:
+        table = self._table
+        pairs = [*product(self._shifted, self._numbers), *combinations(self._numbers, 2)]
+        pairs = [pair for pair in pairs if self._are_related(*pair) and pair[1] not in subterms(pair[0])]
+        pairs += ((Num(0), number) for number in self._numbers if not table.is_constant(number))
+        for pair in pairs:
+            for lower, upper in permutations(pair):
+                at_most, below = self._compare("<=", lower, upper)[0], self._compare("<=", upper, lower)[1]
+                yield _Atom(table.add_conditions(builtin("<", lower, upper)), below)
+                yield _Atom(table.add_conditions(builtin("<=", lower, upper)), at_most)
+        counters = [number for number in self._numbers if not table.is_constant(number)][:_MAX_OPERANDS]
+        for (one, other), limit in product(combinations(counters, 2), self._numbers):
+            if limit in (one, other) or not table.is_own(one, other, limit):
+                continue
+            if all(self._compare("<=", part, limit)[0] == table.every for part in (one, other)):
+                total = builtin("+", one, other)
+                if self._compare("<=", total, limit)[0] == table.every:
+                    yield _Atom(builtin("<=", total, limit), table.every)
+
+    def _find_concatenations(self) -> Iterator[Term]:
+        table = self._table
+        sequences = list(filter(table.is_total, table.sequences))[:_MAX_OPERANDS]
+        values = {term: [v for v in table.list_values(term) if isinstance(v, tuple)] for term in sequences}
+        for count in (2, 3, 4):
+            for whole, *parts in permutations(sequences, count + 1):
+                rows = zip(*(values[term] for term in (whole, *parts)), strict=True)
+                if table.is_own(whole, *parts) and all(row[0] == sum(row[1:], ()) for row in rows):
+                    yield builtin("=", whole, reduce(partial(builtin, "\\o"), parts))
+
+    def _list_prefixes(self) -> Iterator[Term]:
+        for short, long in permutations(self._table.sequences[:_MAX_OPERANDS], 2):
+            if (self._table[short].keys() & self._table[long].keys()) - {()}:
+                index = self._paths.variable("n", builtin("..", Num(1), builtin("Len", short)))
+                same = builtin("=", *(builtin("APPLY", side, ref(index.symbol)) for side in (short, long)))
+                yield conjunction(
+                    [builtin("<=", builtin("Len", short), builtin("Len", long)), forall([index], same)]
+                )
+
+    def _list_witnesses(self) -> Iterator[Term]:
+        """That some entry of another collection has a key, or has reached a number."""
+        table = self._table
+        for path in table.others:
+            entry, values = path.scope[-1], {value for _, value in path.values}
+            if path.term == ref(entry.symbol):
+                continue
+            keys = (key for key in table.keys if table.is_own(key) and len(values & table[key].keys()) > 1)
+            claims = [builtin("=", path.term, key) for key in keys]
+            if not table.scope and all(isinstance(value, int) for value in values):
+                claims += (builtin("<=", n, path.term) for n in self._numbers if not table.is_constant(n))
+            yield from (exists([entry], conjunction([*path.guards, claim])) for claim in claims)
+
+    def _list_unique_keys(self) -> Iterator[Term]:
+        """That no two entries have the same key, and that the numbers in a sequence increase."""
+        table = self._table
+        if not table.scope or (domain := table.scope[-1].domain) is None:
+            return
+        one = table.scope[-1].symbol
+        other = self._paths.variable(f"{one.name}2", domain)
+        rename = partial(substitute, values={one: ref(other.symbol)})
+        for path in table.paths:
+            key = path.term
+            if (
+                one not in key.free
+                or key == ref(one)
+                or path.parts
+                or key not in (*table.keys, *self._numbers)
+            ):
+                continue
+            given = [*path.guards, *map(rename, path.guards)]
+            given += (negation(test) for test in self._tests if is_builtin(test, "=") and test.args[0] == key)
+            laws = [(builtin("=", key, rename(key)), builtin("=", ref(one), ref(other.symbol)))]
+            if key in self._numbers and ref(one) in self._numbers:
+                earlier = builtin("<", ref(one), ref(other.symbol))
+                laws[:0] = [(earlier, builtin(order, key, rename(key))) for order in ("<", "<=")]
+            for premise, conclusion in laws:
+                yield close((*table.scope, other), builtin("=>", conjunction([*given, premise]), conclusion))

@@ -1,0 +1,75 @@
+"""Find the places at which a specification uses an operator, with the variables that are bound there."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.rewrite import canonical, expand_call
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Bind, Bound, Let, Symbol, Term
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.recursion.facts import is_recursive_function
+
+_AXIOMATISED = ("Sequences", "FiniteSets", "TLC")
+"""No proof looks into the recursions and choices of these modules."""
+
+
+@dataclass(frozen=True, slots=True)
+class Site:
+    """A state function.  ``scope`` has the bound variables that it needs, the outermost first."""
+
+    term: Term
+    scope: tuple[Bound, ...]
+
+    def close(self, formula: Term) -> Term:
+        """The claim that the formula holds for all values of the scope."""
+        return forall(self.scope, formula)
+
+
+def find_sites(
+    texts: Iterable[Term], definitions: Mapping[Symbol, Definition], is_wanted: Callable[[Term], object]
+) -> list[Site]:
+    """The wanted subterms that read the state, also in definitions.  A wanted call is not expanded."""
+    seen: set[Term] = set()
+
+    def visit(term: Term, scope: tuple[Bound, ...]) -> Iterator[Site]:
+        if isinstance(term, Let):
+            term = unfold_head(term, {})
+        if term in seen or is_recursive_function(term):
+            return
+        seen.add(term)
+        if wanted := is_wanted(term):
+            yield Site(term, _select_needed(scope, term))
+        if isinstance(term, Bind):
+            bounds, body = open_bind(term)
+            for domain in filter(None, (bound.domain for bound in bounds)):
+                yield from visit(domain, scope)
+            yield from visit(body, (*scope, *bounds))
+        elif isinstance(term, Apply):
+            definition = definitions.get(term.op)
+            if wanted or definition is None or definition.recursive or term.op.scope in _AXIOMATISED:
+                parts = term.args
+            else:
+                parts = (expand_call(definition, term.args),)
+            for part in parts:
+                yield from visit(part, scope)
+
+    found: dict[Term, Site] = {}
+    for site in (site for text in texts for site in visit(text, ())):
+        closed = site.close(site.term)
+        is_bounded = not closed.free and all(bound.domain is not None for bound in site.scope)
+        if is_bounded and variables_in(closed, definitions) and not mentions_next(closed, definitions):
+            found.setdefault(canonical(closed), site)
+    return list(found.values())
+
+
+def _select_needed(scope: Sequence[Bound], term: Term) -> tuple[Bound, ...]:
+    free, needed = set(term.free), list[Bound]()
+    for bound in reversed(scope):
+        if bound.symbol in free:
+            needed.insert(0, bound)
+            free.update(bound.domain.free if bound.domain else ())
+    return tuple(needed)
