@@ -17,6 +17,7 @@ SCRIPTS: Final = {
         "figures": "print the CPU times in docs/figures.md",
         "exploration": "measure how soon the exploration of a model finds bugs",
         "large_models": "explore large public models, side by side with TLC",
+        "throughput": "count the states that TLC and we find in a minute of industrial models",
         "inductive": "measure verify inductive after a change of one conjunct",
         "calibration": "compare the units of the budget with CPU time",
     },
