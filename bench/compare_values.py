@@ -36,7 +36,6 @@ OUTCOMES: Final = {
     "errors": "neither has a value",
     "refused": "only TLC has a value",
     "defined": "only TLC has none, and the evaluator derives ours from the definitions",
-    "warned": "the values differ, and a warning says that they may",
     "unfounded": "only TLC has none, and the evaluator does not derive ours",
     "wrong": "the values differ",
 }
@@ -104,11 +103,6 @@ def compare(folder: Path, cases: Sequence[tuple[str, Any]]) -> Iterator[tuple[st
             derived = evaluate(term, by_definitions)
             is_derived = not isinstance(derived, Undefined) and value in (derived, tabulate(derived))
             outcome = "defined" if is_derived else "unfounded"
-        if outcome in FAULTS:
-            alone = Instance(system, constants, in_order=True, like_tlc=True)
-            alone.call(alone.function(term), *states)
-            if any("differ in TLC" in departure for departure in alone.departures):
-                outcome = "warned"
         yield outcome, f"{described}\n  ours: {to_text(value)}"
 
 

@@ -59,6 +59,7 @@ def evaluate_text(
         configuration = apply_record(Configuration(), record, program.main)
         model = TlcModel(program, configuration, Place(program.main.path, 1, 1, 1, 1))
     instance = _instance_for(term, model, program)
+    instance.run.only_shows_texts = True
     try:
         value = instance.value(term)
     except NotExplored as error:

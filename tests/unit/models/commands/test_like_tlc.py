@@ -127,13 +127,33 @@ def test_actions(folder: Folder, action: str, replacement: str, outcome: str) ->
         ("y' = (x * 65536 * 65536) % 2", "more than 32 bits"),
         ("y' = IF \\E n \\in Nat : n > x THEN 0 ELSE 1", "TLC cannot enumerate an infinite set"),
         ("y' = CHOOSE n : n \\in {x}", "CHOOSE without a set"),
-        ("y' = Len(ToString(0..x)) % 2", "may differ in TLC"),
     ],
 )
 def test_a_difference_from_tlc_has_a_warning(folder: Folder, action: str, warning: str) -> None:
     write(folder, action)
     assert folder.verify("ledger update") == 0
     assert warning in folder.output
+
+
+@pytest.mark.parametrize(
+    ("action", "reason"),
+    [
+        ("y' = Len(ToString(0..x)) % 2", "depends on how the value was built"),
+        ("y' = Len(Print(1, ToString({x}))) % 2", "depends on how the value was built"),
+        ("y' = 0 /\\ Assert(ToString(1..2) = ToString({1, 2}), x)", "depends on how the value was built"),
+        ("y' = IF [{} -> {x}] = [{} -> {9}] THEN 0 ELSE 9", "TLC compares their domains and ranges"),
+    ],
+)
+def test_no_verdict_rests_on_a_value_that_differs_in_tlc(folder: Folder, action: str, reason: str) -> None:
+    write(folder, action)
+    assert folder.verify("check .") == 11
+    assert reason in " ".join(folder.output.split())
+
+
+def test_the_text_of_a_set_may_be_shown(folder: Folder) -> None:
+    write(folder, 'y\' = 0 /\\ PrintT("now " \\o ToString({x, 7}))')
+    assert folder.verify("check .") == 0
+    assert "now {0, 7}" in folder.output
 
 
 def test_several_infinite_candidates_leave_a_choice_open(folder: Folder) -> None:

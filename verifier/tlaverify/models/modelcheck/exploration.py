@@ -53,6 +53,7 @@ from tlaverify.models.modelcheck.warnings import changed_overrides, replaced_in_
 from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
+from tlaverify.models.states.overrides.texts import only_shows_texts
 from tlaverify.models.states.overrides.warnings import first_difference
 from tlaverify.models.states.problems import INFINITE
 from tlaverify.models.systems.system import TransitionSystem
@@ -149,7 +150,9 @@ class Exploration:
         for constant in varying_constants(finite.instance):
             message = f"{name} replaces the constant {constant.name} by something that is not constant"
             self._warn(message, "TLC may refuse this model")
-        self._check_copies(finite)
+        terms = self._evaluated_terms(finite)
+        finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
+        self._check_copies(finite, terms)
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -169,10 +172,15 @@ class Exploration:
                 message, "TLC uses it, and may then miss a violation or report one that does not exist"
             )
 
-    def _check_copies(self, finite: FiniteModel) -> None:
+    def _evaluated_terms(self, finite: FiniteModel) -> list[Term]:
+        """All terms on which a verdict depends."""
+        terms = [self._system.specification, *self._system.assumed]
+        terms += (*finite.constraints.values(), *finite.action_constraints.values())
+        terms += filter(None, (finite.view, finite.symmetry, *(check.formula for check in self._checks)))
+        return terms
+
+    def _check_copies(self, finite: FiniteModel, terms: Sequence[Term]) -> None:
         """Whether TLC reads a changed definition in a copy of a library module depends on its class path."""
-        terms = [self._system.specification, *self._system.assumed, *finite.constraints.values()]
-        terms += (*finite.action_constraints.values(), *(c.formula for c in self._checks if c.formula))
         used = symbols_under(terms, finite.instance.definitions)
         self._changed = [
             *changed_overrides(self.model, (s for s in used if s not in finite.instance.replaced))

@@ -107,6 +107,22 @@ def _explicit(value: Any) -> Any:
     return value
 
 
+def _same_unlisted(a: Any, b: Any) -> bool:
+    """``a = b`` in a TLC model, for values that may be lazy."""
+    is_same = same(_explicit(a), _explicit(b), by_size=True)
+    if is_same and _differ_in_parts(a, b):
+        raise Disputed(f"{a!r} equals {b!r}, but TLC compares their domains and ranges")
+    return is_same
+
+
+def _differ_in_parts(a: Any, b: Any) -> bool:
+    """Whether two equal sets of functions are built from different sets, as ``[{} -> S]`` can be."""
+    if type(a) is not FunctionSet or type(b) is not FunctionSet:
+        return False
+    parts = (a.domain, b.domain), (a.codomain, b.codomain)
+    return any(one != other and _explicit(one) != _explicit(other) for one, other in parts)
+
+
 def apply(f: Any, x: Any) -> Any:
     if type(f) is tuple:
         if type(x) is int and 0 < x <= len(f):
@@ -348,6 +364,7 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "sized": sized,
         "Computed": Computed,
         "recursive": _recursive,
+        "same_unlisted": _same_unlisted,
         "whole": _explicit,
         "apply": apply,
         "except_": _except,

@@ -101,6 +101,8 @@ def _equal(w: TermCompiler, args: Args, here: CodeScope) -> str:
         return by_cells
     if all(w.facts.formula(a) for a in args):
         return f"({w.truth(args[0], here)} == {w.truth(args[1], here)})"
+    if w.like_tlc and all(w.may_be_raw(a, here) for a in args):
+        return f"same_unlisted({w.raw(args[0], here)}, {w.raw(args[1], here)})"
     kinds = [w.kind(a, here) for a in args]
     texts = [w.value(a, here) for a in args]
     if _is_eta_expansion(*args):  # from ``{<<a, b>> \\in S : P}``

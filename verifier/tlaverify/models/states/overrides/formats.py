@@ -25,7 +25,7 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.states.overrides.files import DataError
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import JSON_NUMBER, PRINTED
+from tlaverify.models.states.problems import JSON_NUMBER
 
 _LINE_BREAK: Final = re.compile(r"\r\n?|\n")
 _STRING_OR_NO_VALUE: Final = re.compile(r'"(?:[^"\\]|\\.)*"|(null|NaN|Infinity)')
@@ -123,7 +123,7 @@ def _to_json(run: TlcRun, value: Value, compared: bool) -> Any:
     if not isinstance(value, Function):
         return value
     if compared and len(value) > 1:
-        run.departures[PRINTED] = None
+        run.note_ambiguous_text(value)
     name = run.to_string if compared else to_text
     return {
         key if isinstance(key, str) else name(key): _to_json(run, value[key], compared)

@@ -66,6 +66,8 @@ class TlcRun:
         """Each line once.  How often it would be printed depends on the caches."""
         self.is_observed = False
         """Whether a register or a statistic was read, so that another exploration would see other values."""
+        self.only_shows_texts = False
+        """Whether no check can depend on a result of ToString or ToJson (``texts.py``)."""
         self._counters: set[Value] = set()
         self._read_for_set: list[Value] | None = None
 
@@ -195,8 +197,17 @@ class TlcRun:
 
     def to_string(self, value: Value) -> str:
         if not _has_one_text(value):
-            self.departures[PRINTED] = None
+            self.note_ambiguous_text(value)
         return to_text(value)
+
+    def note_ambiguous_text(self, value: Value) -> None:
+        """Allow a text that may differ from TLC's, but only as output."""
+        if not self.only_shows_texts:
+            raise Unlisted(
+                f"TLC's text for {to_text(value)} depends on how the value was built; "
+                "use such a text only in Print, Assert or an ALIAS"
+            )
+        self.departures[PRINTED] = None
 
 
 def _is_register(key: Value) -> bool:
