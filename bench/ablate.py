@@ -1,10 +1,10 @@
 """``python -m bench ablate [--without PART] LOG ARGUMENT...``: what each part of the search contributes.
 
-It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage or a step repair, and
+It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage or a rung, and
 for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
 whether the part succeeded.  Run a model once, and then again without each part that succeeded.
 
-A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or a function in ``STEP_REPAIRS``.
+A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``rung:`` and a name in ``LADDER``.
 A stage that is switched off may still be called by another one.  ``ablation.md`` has the results.
 """
 
@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
@@ -20,13 +20,13 @@ from unittest.mock import patch
 
 from tlaverify.frontends.cli import start
 from tlaverify.search.engine.turns import seconds_spent
+from tlaverify.search.graph import attempts
+from tlaverify.search.graph.cells import CellPlan
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import SOURCES
 from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance import stages
-from tlaverify.search.invariance.certify import repairs
-from tlaverify.search.invariance.certify.check import Checked, ProofChecker
 from tlaverify.search.invariance.outcome import Inference, Synthesised, is_open
 from tlaverify.search.invariance.stages.state import InferenceRun
 
@@ -37,6 +37,7 @@ class Recorder:
 
     log: Path
     origins: dict[Atom, str] = field(default_factory=dict)
+    pending: dict[int, tuple[str, attempts.OpenCell]] = field(default_factory=dict)
 
     def write(self, part: str, goal: str, seconds: float, succeeded: bool) -> None:
         with self.log.open("a", encoding="utf-8") as file:
@@ -51,6 +52,7 @@ class Recorder:
             succeeded = True
             raise
         finally:
+            self.record_successes()
             self.write(stage.name, run.problem.name, seconds_spent() - began, succeeded)
         if succeeded and isinstance(result, Synthesised):
             atoms = {literal.atom for lemma in result.lemmas for literal in lemma.literals}
@@ -58,12 +60,20 @@ class Recorder:
                 self.write(f"atoms:{source}", run.problem.name, 0.0, True)
         return result
 
-    def run_repair(self, repair: repairs.StepRepair, before: Checked, checker: ProofChecker) -> Checked:
-        began = seconds_spent()
-        after = repair(before, checker)
-        succeeded = len(after.unproved) < len(before.unproved)
-        self.write(repair.__name__, before.plan.problem.name, seconds_spent() - began, succeeded)
-        return after
+    def run_rung(self, rung: attempts.Rung, cell: attempts.OpenCell) -> Iterator[CellPlan]:
+        """The prover resumes a rung only after a failure, so a success is recorded when the stage ends."""
+        for plan in rung.vary(cell):
+            began, entry = seconds_spent(), (rung.name, cell)
+            self.pending[id(entry)] = entry
+            yield plan
+            del self.pending[id(entry)]
+            self.write(f"rung:{rung.name}", cell.key.conjunct, seconds_spent() - began, False)
+
+    def record_successes(self) -> None:
+        for key, (name, cell) in list(self.pending.items()):
+            if cell.key in cell.builder.graph.proved:
+                self.write(f"rung:{name}", cell.key.conjunct, 0.0, True)
+                del self.pending[key]
 
     def watch_atoms(self, admit: Callable[[Grammar, str, int], int]) -> Callable[[Grammar, str, int], int]:
         def admit_and_record(grammar: Grammar, source: str, tier: int) -> int:
@@ -76,7 +86,7 @@ class Recorder:
 
 
 def main() -> None:
-    parts = [*(stage.name for stage in stages.STAGES), *(repair.__name__ for repair in repairs.STEP_REPAIRS)]
+    parts = [*(stage.name for stage in stages.STAGES), *(f"rung:{rung.name}" for rung in attempts.LADDER)]
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
@@ -89,12 +99,14 @@ def main() -> None:
         for s in stages.STAGES
         if s.name not in flags.without
     ]
-    kept_repairs = [
-        partial(recorder.run_repair, r) for r in repairs.STEP_REPAIRS if r.__name__ not in flags.without
+    kept_rungs = [
+        replace(r, vary=partial(recorder.run_rung, r))
+        for r in attempts.LADDER
+        if f"rung:{r.name}" not in flags.without
     ]
     with (
         patch.object(stages, "STAGES", kept_stages),
-        patch.object(repairs, "STEP_REPAIRS", kept_repairs),
+        patch.object(attempts, "LADDER", kept_rungs),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
         patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),
         patch.object(sys, "argv", ["verify", "infer", *flags.arguments]),

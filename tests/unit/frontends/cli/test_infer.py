@@ -24,8 +24,8 @@ from tlaverify.search.answers.answer import Conclusion
 from tlaverify.search.answers.run import Listener, answer_question
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.engine.checker import Checker
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.problem.additions import open_module
-from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.stages import infer
 from tlaverify.solvers.schedule.options import Options
@@ -239,19 +239,19 @@ def test_an_invalid_question_is_a_usage_error(
     [
         ("more predicates", "interrupted; Safe holds in this state, and the next step makes Safe false:"),
         ("proving it", "interrupted; Safe is neither proved nor refuted"),
-        ("a result", "obligations unfinished"),
+        ("obligations checked", "obligations unfinished"),
     ],
 )
 def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -> None:
-    def reported(message: object) -> None:
-        if moment in (message if isinstance(message, str) else "a result"):
+    def reported(message: str) -> None:
+        if moment in message:
             raise KeyboardInterrupt
 
     workspace = Workspace()
     module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
     problem = read_problem(module, "Safe", additions=additions)
     with Prover(Options(jobs=1)) as prover:
-        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, Checker(prover), reported)
+        checker = CellTrials(Checker(prover), workspace, folder / "LockInductive.tla", (folder,), reported)
         outcome: Inference = infer(problem, checker, reported)
     assert isinstance(outcome, Inconclusive) or (
         isinstance(outcome, Synthesised) and outcome.checked.interrupted

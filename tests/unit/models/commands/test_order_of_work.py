@@ -48,7 +48,8 @@ def test_an_invariant_that_follows_from_a_proved_one_needs_no_induction(folder) 
     configuration = "SPECIFICATION Spec CONSTANT Top = 3 INVARIANTS Range Sum Less"
     folder.module("Counters", "CONSTANT Top" + COUNTERS + goals, configuration)
     answers = api.infer("Counters.tla", job=api.Job(api.Options(jobs=1))).answers
-    assert answers["Sum"].holds and answers["Sum"].attempt.outcome.checked.plan.implied
+    assert answers["Sum"].holds
+    assert answers["Sum"].attempt.checked.proof.graph.rows["Sum"].consecution.is_consequence
     assert answers["Less"].status is Status.VIOLATED, "its twin holds only for the model's Top"
 
 

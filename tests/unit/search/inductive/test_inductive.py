@@ -289,10 +289,7 @@ def test_the_names_of_lemmas_avoid_those_of_bound_variables(capsys: Capture) -> 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("fact", "open_", "objection"),
-    [
-        ("Large", [], "Powers!Large (Powers.tla), which is omitted"),
-        ("Lemma2Preserved", ["Lemma2", "Lemma3"], ""),
-    ],
+    [("Large", [], "Powers!Large (Powers.tla), which is omitted"), ("<1>Lemma2", ["Lemma2", "Lemma3"], "")],
 )
 def test_a_searched_proof_cannot_rest_on_something_open(
     fact: str, open_: list[str], objection: str, monkeypatch: pytest.MonkeyPatch
@@ -304,9 +301,7 @@ def test_a_searched_proof_cannot_rest_on_something_open(
         names = ("Next", "Lemma1", "Lemma2", "Lemma3")
         return {step: ByProof((fact,), names) for step in steps}
 
-    monkeypatch.setattr(
-        "tlaverify.search.inductive.table_proof.prove_open_steps", complete
-    )  # a faulty search
+    monkeypatch.setattr("tlaverify.search.graph.prover.prove_open_steps", complete)  # a faulty search
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
         table = check_candidate(question, prover, InductiveOptions(), Workspace())
@@ -472,7 +467,7 @@ Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
 def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
     found = asked(capsys, *stages("owner = {}"), "--write")
     assert found["exit"] == 0 and len(cells(found)) == 45
-    assert "THEOREM StutteringStep" in found["proof"] and "One' => Few'" in found["proof"]
+    assert "UNCHANGED <<pc, owner>> => IndInv'" in found["proof"] and "One' => Few'" in found["proof"]
     assert run(["check", found["written"], "--jobs", "1", "--no-cache"]) == 0
 
 

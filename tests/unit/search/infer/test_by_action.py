@@ -8,10 +8,17 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
-from tlaverify.search.invariance.certify.plan import ProofPlan, StepKey, invariant_of
-from tlaverify.search.invariance.certify.proof import build_proof
+from tlaverify.search.engine.checker import Checker
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.cells import CellKey
+from tlaverify.search.graph.trials import CellTrials
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.solvers.schedule.options import Options
 
 MODULE = r"""---- MODULE Counters ----
 EXTENDS Naturals
@@ -30,7 +37,7 @@ Counted == \A d \in Desk : served[d] >= 0
 """
 
 
-@pytest.mark.parametrize(("night", "open_steps"), [("0", []), ("0 - 1", ["<1>2!<2>1"])])
+@pytest.mark.parametrize(("night", "open_steps"), [("0", []), ("0 - 1", ["<1>Counted!<2>1"])])
 def test_a_step_for_each_action(
     night: str,
     open_steps: list[str],
@@ -42,12 +49,13 @@ def test_a_step_for_each_action(
     monkeypatch.chdir(tmp_path)
     Path("Counters.tla").write_text(MODULE.replace("NIGHT", night), encoding="utf-8")
     problem = read_problem(load_module(Path("Counters.tla")).main, "Counted")
-    split = [StepKey("consecution", name) for name in ("Types", "Counted")]
-    module, keys = build_proof(
-        ProofPlan(problem, invariant_of(problem)).with_steps(split, split=True), "Proof"
-    )
-    assert keys["Proof!Inductive!<1>2!<2>1"] == StepKey("consecution", "Counted", 1)
-    text = module.text()
+    with Prover(Options(jobs=1)) as prover:
+        trials = CellTrials(Checker(prover), Workspace(), tmp_path / "Proof.tla", (tmp_path,))
+        by_action = LemmaProposal((), {None: ()}, by_action={None: ((), (), ())})
+        proof = ModelGraph(problem.system, trials).propose(problem, by_action)
+        assert proof.find_failure(Depth.GLANCE) == (CellKey("Counted", 1) if open_steps else None)
+    assert proof.graph.inductive_subset() == ([] if open_steps else ["Types", "Counted"])
+    text = proof.write_module().text()
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text
     Path("Proof.tla").write_text(text, encoding="utf-8")
     run(["all", "Proof.tla", "--json", "--jobs", "1", "--no-cache", "--no-proof-hints"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias
 
@@ -148,35 +148,6 @@ def replaced(draft: Draft, proofs: Mapping[str, Draft], step: str) -> Draft:
         for name, part in _name_steps(draft, step)
     )
     return StepsProof(steps)
-
-
-def excerpt(draft: Draft, wanted: Set[str], step: str) -> Draft:
-    """The proofs of the wanted steps, with only the statements that they can use.  All else is left open."""
-    if step in wanted:
-        return draft
-    inside = {name for name in wanted if name.startswith(f"{step}!")}
-    if not isinstance(draft, StepsProof) or not inside:
-        return OpenLeaf()
-    parts = {
-        name: part if part.proof is None else replace(part, proof=excerpt(part.proof, inside, name))
-        for name, part in _name_steps(draft, step)
-    }
-    whole = StepsProof(tuple(parts.values()))
-    if not all(part.label for part in whole.steps[:-1]):  # the id of an unnamed step is its position
-        return whole
-    cited = {
-        f"{step}!{fact}"
-        for _, leaf in leaves(whole, step)
-        if isinstance(leaf, ByProof)
-        for fact in leaf.facts
-    }
-    return StepsProof(
-        tuple(
-            part
-            for name, part in parts.items()
-            if name in cited or not part.label or not isinstance(part.proof, OpenLeaf)
-        )
-    )
 
 
 def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:

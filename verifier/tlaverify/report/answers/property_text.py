@@ -14,7 +14,7 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.search.properties.parts import FALSE, TRUE, PropertyPart, for_all

@@ -12,15 +12,9 @@ from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.report.answers.answer_text import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.graph.prover import UNREADABLE
 from tlaverify.search.inductive.lemmas import split_lemma
-from tlaverify.search.inductive.table import (
-    NOT_REACHED,
-    UNREADABLE,
-    Cell,
-    CellStatus,
-    InductionTable,
-    Inductiveness,
-)
+from tlaverify.search.inductive.table import NOT_REACHED, Cell, CellStatus, InductionTable, Inductiveness
 
 
 @dataclass(frozen=True, slots=True)

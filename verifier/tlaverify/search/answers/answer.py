@@ -14,7 +14,7 @@ from tlaverify.search.answers.subject import Question, Subject
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
     from tlaverify.search.infer.problem.problem import Problem
-    from tlaverify.search.invariance.certify.check import Checked
+    from tlaverify.search.invariance.checked import Checked
     from tlaverify.search.invariance.outcome import Inference
     from tlaverify.search.properties.outcome import PropertyOutcome
 

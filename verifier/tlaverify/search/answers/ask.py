@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import count
 from pathlib import Path
 from typing import Final
 
@@ -33,6 +32,7 @@ from tlaverify.search.answers.subject import Question, Subject
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.graph.facts.helpers import is_large
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
 from tlaverify.search.infer.premises.model_assumptions import (
@@ -46,9 +46,9 @@ from tlaverify.search.infer.problem.additions import Additions, open_module, wit
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
-from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import partial_proof
+from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.solvers.schedule.result import Result
@@ -88,16 +88,11 @@ class InvariantSearch:
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        own, numbers = self.question.file, count(1)
+        own = self.question.file
         self._file = Path(self.subject.program.main.path)
         roots = tuple(dict.fromkeys((self._file.parent, own.parent, *self.roots)))
-        self.checker = ProofChecker(
-            path=self.proof_file or own.with_name(f"{own.stem}Inductive.tla"),
-            roots=roots,
-            workspace=self.workspace,
-            obligations=Checker(self.prover, self.cache),
-            on_result=lambda _: self.status(f"obligations checked: {next(numbers)}"),
-        )
+        path = self.proof_file or own.with_name(f"{own.stem}Inductive.tla")
+        self.checker = CellTrials(Checker(self.prover, self.cache), self.workspace, path, roots, self.status)
         for module in self.subject.program.modules.values() if self.proof_file else ():
             nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
             other = next(filter(Path.is_file, nearby), nearby[0])
@@ -145,7 +140,7 @@ class InvariantSearch:
         def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
             attempt = self._certify(formula, replace(problem, title=name), outcome)
             if self.partial and is_open(outcome):
-                return replace(attempt, partial=partial_proof(outcome, self.checker))
+                return replace(attempt, partial=partial_proof(outcome))
             return attempt
 
         started = time.perf_counter()
@@ -211,7 +206,9 @@ class InvariantSearch:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
 
         def search(problem: Problem, small: Problem | None = None) -> Inference:
-            shared = self._shared.setdefault(problem.system, SharedState())
+            shared = self._shared.setdefault(
+                problem.system, SharedState(ModelGraph(problem.system, self.checker))
+            )
             return infer(
                 problem,
                 self.checker,

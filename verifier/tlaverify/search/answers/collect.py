@@ -21,16 +21,15 @@ from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_bui
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.graph.cells import CellProof, distinct
-from tlaverify.search.graph.graph import GraphRow, ProofGraph, Role, print_formula
+from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.graph.nesting import nested
-from tlaverify.search.graph.outline import InductionLemmas, Outline, StepLemma
+from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import list_words
 from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
-from tlaverify.search.invariance.certify.plan import THEOREMS, Conjunct
-from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.proof.module import build_abbreviated_proof
 
 
@@ -45,9 +44,9 @@ def collect_proofs(
     """
     found = [(theorem, attempt, _choose_source(attempt, abbreviate)) for theorem, attempt in proofs]
     first = found[0][1].checked
-    graph = ProofGraph(first.plan.problem.system)
+    graph = ProofGraph(first.proof.problem.system)
     extends = distinct(name for _, _, source in found for name in source.extends)
-    outline = Outline(first.name, extends, ProofBuilder(first.plan, first.name).system_text)
+    outline = Outline(first.name, extends, first.proof.outline.system)
     for _, attempt, source in found:
         program = attempt.checked.module.program
         assert program is not None
@@ -64,7 +63,7 @@ def collect_proofs(
 def _choose_source(attempt: ProofAttempt, abbreviate: bool) -> ProofModule:
     source, plan = attempt.checked.source, attempt.temporal and attempt.temporal.plan
     if abbreviate and plan and not plan.searched:
-        return build_abbreviated_proof(plan, source.name)
+        return build_abbreviated_proof(plan)
     return source
 
 
@@ -90,8 +89,7 @@ class _Entry:
     ) -> None:
         self._graph, self._outline, self._attempt = graph, outline, attempt
         self._simpler, self._by_content = simpler, by_content
-        self._plan: Final = attempt.checked.plan
-        self._builder: Final = ProofBuilder(self._plan, attempt.checked.name)
+        self._proof: Final = attempt.checked.proof
         self._names: Final[dict[str, str]] = {}
         """The name in the graph for each name in the proof; empty for a conjunct that says nothing."""
         self._abbreviations: list[str] = []
@@ -99,33 +97,30 @@ class _Entry:
         self._definitions: Final[dict[str, ModuleUnit]] = {}
 
     def add(self, theorem: str, source: ProofModule) -> None:
-        builder, outline, title = self._builder, self._outline, theorem.removesuffix("Holds")
-        conjuncts = {conjunct.name: conjunct for conjunct in self._plan.invariant.conjuncts}
-        assumptions = {unit.name for unit in builder.assumptions()}
+        proof, outline, title = self._proof, self._outline, theorem.removesuffix("Holds")
         *units, last = source.units
         found = {unit.name for unit in self._attempt.checked.source.units}
         leading = takewhile(lambda unit: unit.name not in found, units)
         self._abbreviations = [unit.identifier for unit in leading][::-1]
-        place, roots, for_steps = outline.above, tuple[str, ...](), {}
+        # The module may do without assumptions that the cells of the search have cited.
+        self._names.update({name: "" for name in proof.scope.optional.values() if name not in found})
+        place, roots = outline.above, tuple[str, ...]()
         for unit in units:
-            if unit.name in conjuncts:
-                self._names[unit.name] = self._name_conjunct(conjuncts[unit.name], unit, title)
-            elif unit.name == builder.consecution:
+            if unit.name in proof.graph.conjuncts:
+                self._names[unit.name] = self._name_conjunct(unit, title)
+            elif unit.name == proof.consecution:
                 induction, roots = self._add_rows()
-                if self._plan.step_goals:
-                    for_steps = {builder.consecution: self._add_step_lemma(induction, title)}
+                if proof.step_goals:
+                    self._names[proof.step_lemma] = self._add_step_lemma(induction, title)
                 place = outline.below
-            elif unit.name in assumptions or unit.keyword == "ASSUME":
+            elif unit.name in proof.outline.assumptions or unit.keyword == "ASSUME":
                 self._add_unit(unit, self._names, outline.assumptions)
-            elif unit.name not in (builder.whole, builder.initiation):
-                # A lemma that cites the consecution without the initiation wants its step goals.
-                is_invariance = builder.initiation in list_words(unit)
-                names = self._names if is_invariance else self._names | for_steps
-                self._add_unit(unit, names, outline.below if unit.title else place)
+            elif unit.name not in (proof.whole, proof.initiation, proof.step_lemma):
+                self._add_unit(unit, self._names, outline.below if unit.title else place)
         outline.facts.update({self._rename(name): formula for name, formula in self._list_facts()})
         name = outline.take_name(theorem)
         outline.theorems[name] = roots
-        outline.below[name] = replace(renamed_unit(last, self._names | for_steps), name=name)
+        outline.below[name] = replace(renamed_unit(last, self._names), name=name)
 
     def _rename(self, name: str) -> str:
         return self._names.get(name, name)
@@ -145,25 +140,26 @@ class _Entry:
             place[name] = replace(renamed_unit(unit, names), keyword=keyword, name=name + parameters)
         self._names[unit.identifier] = self._by_content[content]
 
-    def _find_role(self, conjunct: Conjunct) -> Role:
-        if conjunct.name == self._plan.invariant.types.name:
+    def _find_role(self, name: str) -> Role:
+        if name == self._proof.types.name:
             return Role.TYPES
-        return Role.GOAL if conjunct.name == self._plan.invariant.goal.name else Role.LEMMA
+        return Role.GOAL if name == self._proof.target.name else Role.LEMMA
 
-    def _name_conjunct(self, conjunct: Conjunct, unit: ModuleUnit, title: str) -> str:
-        formula, role = self._simpler.get(conjunct.formula, conjunct.formula), self._find_role(conjunct)
+    def _name_conjunct(self, unit: ModuleUnit, title: str) -> str:
+        row = self._proof.graph.rows[unit.name]
+        formula, role = self._simpler.get(row.formula, row.formula), self._find_role(unit.name)
         is_required = role is Role.TYPES or (role is Role.GOAL and self._attempt.temporal is None)
         if is_builtin(formula, "TRUE") and not is_required:
             return ""
-        text = print_formula(formula, self._plan.problem.system)
+        text = print_formula(formula, self._proof.problem.system)
         if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
             return text
         if known := self._by_content.get(canonical(formula)):
             return known
-        preferred, comment = conjunct.name, unit.comment
+        preferred, comment = "Types" if role is Role.TYPES else unit.name, unit.comment
         if role is Role.GOAL:
             preferred, comment = f"{title}Inv", comment or Comment.RESTATED
-        elif role is Role.LEMMA and not conjunct.corollary:
+        elif role is Role.LEMMA and not row.consecution.is_consequence:
             preferred = name_lemma(formula, self._outline.taken)
         name = self._by_content[canonical(formula)] = self._outline.take_name(preferred)
         self._definitions[name] = ModuleUnit("", name, text, comment=comment)
@@ -171,8 +167,8 @@ class _Entry:
 
     def _add_rows(self) -> tuple[InductionLemmas, tuple[str, ...]]:
         """Add the conjuncts and the step goals.  Returns their induction, and the rows of the goals."""
-        builder, invariant, outline = self._builder, self._plan.invariant, self._outline
-        own = {fact.statement for fact in self._plan.problem.system.module.assumes}
+        proof, outline = self._proof, self._outline
+        own = {fact.statement for fact in self._proof.problem.system.module.assumes}
         restrictions = frozenset(
             f for _, f in self._attempt.assumptions if is_builtin(f, "=") and f not in own
         )
@@ -180,35 +176,34 @@ class _Entry:
             whole, initiation, consecution = map(outline.take_name, THEOREMS[:3])
             outline.inductions[restrictions] = InductionLemmas(whole, initiation, consecution)
         induction = outline.inductions[restrictions]
-        self._names[builder.whole] = induction.name
-        self._names[builder.initiation] = induction.initiation
-        self._names[builder.consecution] = induction.consecution
+        self._names[proof.whole] = induction.name
+        self._names[proof.initiation] = induction.initiation
+        self._names[proof.consecution] = induction.consecution
 
-        for conjunct in (*invariant.conjuncts, *self._plan.step_goals):
-            if self._rename(conjunct.name):
-                self._graph.add(self._build_row(conjunct, restrictions))
+        for name in proof.graph.rows:
+            if self._rename(name):
+                self._graph.add(self._build_row(name, restrictions))
         for lemma, target, action in self._list_reasons():
             self._graph.reasons.setdefault((self._rename(lemma), self._rename(target)), action)
 
-        roots = distinct(
-            self._rename(c.name) for c in (invariant.goal, invariant.types, *self._plan.step_goals)
-        )
+        roots = distinct(self._rename(c.name) for c in (proof.target, proof.types, *self._proof.step_goals))
         induction.roots += roots
         old, new = (
             induction.stuttering,
-            self._rename_citations(builder.prove_stuttering(with_step_goals=False)),
+            self._rename_citations(proof.prove_stuttering(proof.graph.conjuncts)),
         )
         induction.stuttering = ByProof((*old.facts, *new.facts), (*old.definitions, *new.definitions))
         return induction, roots
 
-    def _build_row(self, conjunct: Conjunct, restrictions: frozenset[Term]) -> GraphRow:
-        initiation, consecution = self._builder.export_cells(conjunct)
+    def _build_row(self, name: str, restrictions: frozenset[Term]) -> GraphRow:
+        row = self._proof.graph.rows[name]
+        initiation, consecution = row.initiation, row.consecution
         if initiation is None:
             consecution = consecution.expand(self._abbreviations)
-        unit = self._definitions.get(self._rename(conjunct.name), ModuleUnit("", "", ""))
+        unit = self._definitions.get(self._rename(name), ModuleUnit("", "", ""))
         return GraphRow(
-            formula=self._simpler.get(conjunct.formula, conjunct.formula),
-            role=self._find_role(conjunct) if initiation else Role.STEP_GOAL,
+            formula=self._simpler.get(row.formula, row.formula),
+            role=self._find_role(name) if initiation else Role.STEP_GOAL,
             definition=unit.statement,
             initiation=initiation and initiation.rename(self._names),
             consecution=consecution.rename(self._names),
@@ -218,8 +213,8 @@ class _Entry:
 
     def _add_step_lemma(self, induction: InductionLemmas, title: str) -> str:
         name = self._outline.take_name(f"{title}Steps")
-        goals = distinct(self._rename(goal.name) for goal in self._plan.step_goals)
-        proof = self._builder.prove_stuttering()
+        goals = distinct(self._rename(goal.name) for goal in self._proof.step_goals)
+        proof = self._proof.prove_stuttering(self._proof.graph.rows)
         stuttering = self._rename_citations(ByProof(proof.facts, (*proof.definitions, *self._abbreviations)))
         self._outline.step_lemmas[name] = StepLemma(induction, goals, stuttering)
         self._outline.below[name] = ModuleUnit("LEMMA", name, "")  # the writer fills this place
@@ -231,15 +226,16 @@ class _Entry:
         assert program is not None
         stated = [(fact.name, fact.statement) for fact in program.main.assumes]
         stated += ((theorem.id, theorem.statement) for theorem in program.main.theorems)
+        assumed = self._proof.assumed
         for name, formula in stated:
-            if name in self._builder.assumed and isinstance(formula, Term):
+            if name in assumed and isinstance(formula, Term):
                 yield name, formula
-        for facts in self._plan.families.values():
+        for facts in self._proof.graph.families.values():
             yield from ((name, formula) for name, formula in facts.items() if name in self._names)
 
     def _list_reasons(self) -> Iterator[tuple[str, str, str]]:
         """A lemma, a conjunct, and an action that breaks the conjunct without the lemma."""
-        outcome, invariant = self._attempt.outcome, self._plan.invariant
+        outcome, proof = self._attempt.outcome, self._proof
         if not isinstance(outcome, Synthesised):
             return
         names = {lemma: conjunct.name for lemma, conjunct in outcome.lemmas.items()}
@@ -247,45 +243,46 @@ class _Entry:
             if reason.lemma not in names or not reason.action:
                 continue
             if reason.target is not None:
-                yield names[reason.lemma], names.get(reason.target, invariant.types.name), reason.action
-            elif not self._plan.step_goals:  # else the search has not told the goals apart
-                yield names[reason.lemma], invariant.goal.name, reason.action
+                yield names[reason.lemma], names.get(reason.target, proof.types.name), reason.action
+            elif not self._proof.step_goals:  # else the search has not told the goals apart
+                yield names[reason.lemma], proof.target.name, reason.action
 
 
 def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dict[Term, Term]:
     """The simplified form of each lemma, unless the types are too weak to make it equivalent."""
     found: dict[Term, Term] = {}
     for attempt in attempts:
-        plan, source = attempt.checked.plan, attempt.checked.source
-        builder, invariant = ProofBuilder(plan, source.name), plan.invariant
+        proof, source = attempt.checked.proof, attempt.checked.source
         names = [unit.name for unit in source.units]
-        if builder.initiation not in names:  # the strategies of ``verify prove`` have found this proof
+        if proof.initiation not in names:  # the strategies of ``verify prove`` have found this proof
             continue
-        fixed = [invariant.types] if attempt.temporal else [invariant.types, invariant.goal]
-        types = [*reached([invariant.types.formula], plan.problem.system.definitions)]
+        fixed = [proof.types] if attempt.temporal else [proof.types, proof.target]
+        types = [*reached([proof.types.formula], proof.problem.system.definitions)]
         candidates: list[tuple[Conjunct, Term]] = []
-        for lemma in invariant.conjuncts:
+        for name in proof.graph.conjuncts:
+            row = proof.graph.rows[name]
+            lemma = Conjunct(name, row.formula, defined=not row.definition)
             if lemma.defined or lemma in fixed or lemma.formula in found:
                 continue
             found[lemma.formula] = nested(lemma.formula)
             forms = dict.fromkeys(nested(simplified(lemma.formula, types, fewer)) for fewer in (False, True))
             candidates += [(lemma, form) for form in forms if form != found[lemma.formula]]
-        context = replace(source, units=source.units[: names.index(builder.initiation)])
-        claims = [_claim_equivalence(builder, lemma, form) for lemma, form in candidates]
+        context = replace(source, units=source.units[: names.index(proof.initiation)])
+        claims = [_claim_equivalence(proof, lemma, form) for lemma, form in candidates]
         for (lemma, form), proved in zip(candidates, trials.try_cells(context, claims), strict=True):
             if proved:  # the last form is the simplest
                 found[lemma.formula] = form
     return found
 
 
-def _claim_equivalence(builder: ProofBuilder, lemma: Conjunct, new: Term) -> CellProof:
-    invariant, system = builder.plan.invariant, builder.plan.problem.system
-    if lemma is invariant.goal:  # the steps of a temporal proof use it without the types
+def _claim_equivalence(proof: InvariantProof, lemma: Conjunct, new: Term) -> CellProof:
+    system = proof.problem.system
+    if lemma == proof.target:  # the steps of a temporal proof use it without the types
         return CellProof(
             print_formula(builtin("<=>", new, lemma.formula), system, ONE_LINE), in_next_state=False
         )
     # Solvers often miss the number for which the old lemma implies the new one.
     has_numbers = any(is_builtin_of(term, NUMBERS) for term in subterms(lemma.formula))
     claim = print_formula(builtin("=>" if has_numbers else "<=>", new, lemma.formula), system, ONE_LINE)
-    proof = ByProof(tuple(builder.assumed), tuple(builder.unfolded([invariant.types, lemma])))
-    return CellProof(f"({claim})", (invariant.types.name,), proof=proof, in_next_state=False)
+    by_types = ByProof(tuple(proof.assumed), tuple(proof.list_definitions([proof.types.name, lemma.name])))
+    return CellProof(f"({claim})", (proof.types.name,), proof=by_types, in_next_state=False)

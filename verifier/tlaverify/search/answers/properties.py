@@ -224,7 +224,7 @@ class PropertySearch:
             PropertyPlan(
                 self._formula,
                 parts,
-                premises=outcome.checked.plan,
+                premises=outcome.checked.proof,
                 variables=(*reducer.variables.names,),
                 assumed=assumed,
                 exact=exact,

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.inline import as_one_proof
+from tlaverify.check.proofs.rename import numbered
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -64,9 +65,9 @@ def prove_property(
     found = attempt.temporal
     if not attempt.proved or found is None or found.plan is None or found.checked is None:
         return PropertyProof(attempt)
-    module = build_property_proof(replace(found.plan, exact=()), found.checked.name)[0]
+    module = build_property_proof(replace(found.plan, exact=()))[0]
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
-    return PropertyProof(attempt, as_one_proof(module), extends)
+    return PropertyProof(attempt, numbered(as_one_proof(module)), extends)
 
 
 def _adds_names(library: str, theorem: ProofContext) -> bool:

@@ -69,15 +69,6 @@ class Checker:
             if result.proved:
                 self._proofs[digest] = result
 
-    def restore_proof(self, obligation: Obligation, efforts: Sequence[Options]) -> None:
-        """Load a proof that an earlier run has found with any of these options."""
-        if self._stored is None or obligation_digest(obligation) in self._proofs:
-            return
-        for options in efforts:
-            if (result := self._stored.find(obligation, options)) and result.proved:
-                self.remember(obligation, options, result)
-                return
-
     def search_unless_failed(self, name: str, obligation: Obligation, search: Callable[[], T]) -> T | None:
         """Run a deterministic search about the obligation, unless it has found nothing before."""
         key, options = (name, obligation_digest(obligation)), self.prover.options
@@ -112,7 +103,7 @@ class Checker:
                     self.remember(obligations[batch[number]], options, result)
                 failed |= not result.proved
                 yield batch[number], result
-            # Only failures take long.  A proof that is not paused keeps its lemmas' names and can share them.
+            # Only failures take long, and a proof that is not paused can share its lemmas sooner.
             if failed and options.portfolio != "first":
                 checkpoint()
 

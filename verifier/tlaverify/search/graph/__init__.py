@@ -1,12 +1,18 @@
-"""The proof graph of a model: its conjuncts, and the cells that prove them (ADR 071).
+"""The proof graph of a model: its conjuncts, and the cells that prove them (ADR 071, 076).
 
 Nothing here is trusted: the text that the writer returns is checked and certified.
 
     cells         a step of an induction as data, and its text
     graph         the conjuncts, their cells, and what each depends on
     outline       the assumptions and theorems around the induction
+    scope         the definitions, assumptions and auxiliary theorems that a step can name
+    sizes         the first choice of theorems about finite sets
+    builder       the step for the plan of a cell
+    attempts      the ladder of plans for a cell that has failed
+    prover        ``prove_cells``, which climbs the ladder
+    open_steps    the search of ``verify prove`` for a step that stays open
     writer        the module for a graph and an outline
-    trials        quick attempts at changed cells
+    trials        the obligations of a text, and their results
     minimise      the premises and citations that each step needs
     reasons       which action needs each lemma
     consequences  the conjuncts that others imply

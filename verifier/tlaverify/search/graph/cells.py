@@ -7,12 +7,64 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Set
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof, leaves, replaced
 from tlaverify.check.proofs.rename import renamed_proof
+from tlaverify.kernel.term import Term
+from tlaverify.search.engine.effort import Effort
+from tlaverify.search.graph.facts.helpers import Helpers
 
 AND: Final = " /\\ "
+INIT: Final = 0
+NEXT: Final = -1
+"""Columns: Init is 0, the actions follow from 1, and stuttering is last.  NEXT is all actions at once."""
+WHOLE: Final = ""
+"""In the key of a cell, stands for all conjuncts at once."""
+
+
+class CellKey(NamedTuple):
+    conjunct: str
+    column: int
+
+
+@dataclass(frozen=True, slots=True)
+class CellPlan:
+    """The choices that determine the step of a cell.
+
+    premises, primed  the conjuncts that it assumes in the first and in the next state.
+    implied      whether these imply the conjunct, so that it needs no action.
+    assumptions  those from the TLC model that it cites.  It always cites the user's own.
+    facts        the theorems about finite sets and sums that it cites.
+    helpers      how it treats helper definitions.
+    opaque       whether it expands no constant operator.  A fold of unchanged values is then unchanged.
+    quorums      whether it cites the theorems about quorums, instead of expanding their definitions.
+    quorum_fact  the index of the only such theorem that it cites; None for all of them.
+    draft        a proof that replaces the citations.
+    effort       None if the plan is only a suggestion, which the prover completes.
+    """
+
+    premises: tuple[str, ...] = ()
+    primed: tuple[str, ...] = ()
+    implied: bool = False
+    assumptions: frozenset[Term] = frozenset()
+    facts: tuple[str, ...] = ()
+    helpers: Helpers = Helpers.EQUATIONS
+    opaque: bool = False
+    quorums: bool = False
+    quorum_fact: int | None = None
+    draft: Draft | None = None
+    effort: Effort | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class CellFailure:
+    """An attempt that has failed, and why.  ``is_cut_short``: whether the solvers ran out of resources."""
+
+    plan: CellPlan
+    reason: str
+    is_cut_short: bool = False
+    work: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,8 +73,9 @@ class CellProof:
 
     premises, primed  the names of the conjuncts that it assumes in the first and in the next state.
     action         the text of Init, Next or one action; empty if the premises alone imply the conjunct.
-    cases          a cell for each action of the system, if there are any.  ``proof`` is then their QED.
+    cases          a cell for each action, if they are proved apart.  ``proof`` is then their QED.
     in_next_state  whether the conclusion has a prime.
+    column         for one of the ``cases``, the label of its step.
     """
 
     conjunct: str
@@ -32,6 +85,7 @@ class CellProof:
     proof: Draft = OBVIOUS
     cases: tuple[CellProof, ...] = ()
     in_next_state: bool = True
+    column: int = NEXT
 
     @property
     def statement(self) -> str:
@@ -45,7 +99,7 @@ class CellProof:
         """The whole proof, with a step for each case."""
         if not self.cases:
             return self.proof
-        steps = (case.as_step(str(number)) for number, case in enumerate(self.cases, 1))
+        steps = (case.as_step(str(case.column)) for case in self.cases)
         return StepsProof((*steps, DraftStep("", "QED", self.proof)))
 
     def as_step(self, label: str = "") -> DraftStep:
@@ -68,46 +122,31 @@ class CellProof:
         definitions: list[str] = []
         for _, leaf in leaves(self.draft, ""):
             if isinstance(leaf, ByProof):
-                facts += (fact for fact in leaf.facts if fact.startswith("<1>") or not fact.startswith("<"))
+                facts += (fact for fact in leaf.facts if not fact.startswith("<"))
                 definitions += leaf.definitions
         return ByProof(distinct(facts), distinct(definitions))
 
     @property
-    def cited_conjuncts(self) -> tuple[str, ...]:
-        """The conjuncts whose steps the proof cites."""
-        return tuple(fact.removeprefix("<1>") for fact in self.citations.facts if fact.startswith("<1>"))
-
-    @property
     def dependencies(self) -> tuple[str, ...]:
-        """The other conjuncts that the cell assumes or cites."""
-        names = (*self.premises, *self.primed, *self.cited_conjuncts)
+        """The other conjuncts that the cell assumes."""
+        names = (*self.premises, *self.primed)
         return distinct(name for name in names if name != self.conjunct)
 
     def split(self, cases: Iterable[CellProof], definitions: tuple[str, ...]) -> CellProof:
         """Prove the cell by cases.  ``definitions`` turn Next into the disjunction of their actions."""
         cases = tuple(cases)
-        labels = tuple(f"<2>{number}" for number in range(1, len(cases) + 1))
+        labels = tuple(f"<2>{case.column}" for case in cases)
         return replace(self, cases=cases, proof=ByProof(labels, definitions))
 
     def rename(self, names: Mapping[str, str]) -> CellProof:
         """Replace names.  A premise or citation whose new name is empty is dropped."""
-        labels = {f"<1>{old}": new and f"<1>{new}" for old, new in names.items()}
         return replace(
             self,
             conjunct=names.get(self.conjunct, self.conjunct),
             premises=distinct(names.get(name, name) for name in self.premises),
             primed=distinct(names.get(name, name) for name in self.primed),
-            proof=renamed_proof(self.proof, {**labels, **names}),
+            proof=renamed_proof(self.proof, names),
             cases=tuple(case.rename(names) for case in self.cases),
-        )
-
-    def assume_cited(self, conjuncts: Collection[str]) -> CellProof:
-        """Assume these conjuncts in the next state, instead of citing their steps."""
-        return replace(
-            self,
-            primed=distinct((*self.primed, *conjuncts)),
-            proof=renamed_proof(self.proof, {f"<1>{name}": "" for name in conjuncts}),
-            cases=tuple(case.assume_cited(conjuncts) for case in self.cases),
         )
 
     def expand(self, definitions: Collection[str]) -> CellProof:
@@ -125,7 +164,7 @@ class CellProof:
         """Take over the proofs, which are given by the ids of steps.  ``step`` is this cell's id."""
         if not self.cases or step in proofs:
             return replace(self, proof=replaced(self.proof, proofs, step), cases=())
-        cases = (case.replace_proofs(proofs, f"{step}!<2>{n}") for n, case in enumerate(self.cases, 1))
+        cases = (case.replace_proofs(proofs, f"{step}!<2>{case.column}") for case in self.cases)
         return replace(self, proof=proofs.get(f"{step}!<2>QED", self.proof), cases=tuple(cases))
 
     def drop_premises(self, idle: Mapping[str, Set[str]], step: str) -> CellProof:
@@ -135,7 +174,7 @@ class CellProof:
             premises = tuple(name for name in self.premises if name not in dropped)
             primed = tuple(name for name in self.primed if f"{name}'" not in dropped)
             return replace(self, premises=premises, primed=primed)
-        cases = tuple(case.drop_premises(idle, f"{step}!<2>{n}") for n, case in enumerate(self.cases, 1))
+        cases = tuple(case.drop_premises(idle, f"{step}!<2>{case.column}") for case in self.cases)
         before = {name for case in cases for name in case.premises}
         before.update(replace(self, cases=()).citations.definitions)  # a searched QED may use a premise
         after = {name for case in cases for name in case.primed}

@@ -36,7 +36,7 @@ def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: CellTrials) -
         if not {weak, strong} <= graph.rows.keys() or not graph.rows[weak].definition:
             continue
         cell = graph.rows[strong].consecution
-        if weak in (*cell.primed, *cell.cited_conjuncts):  # the proof would be circular
+        if weak in cell.primed:  # the proof would be circular
             continue
         claim = CellProof(weak, (strong,), proof=ByProof((), (strong, weak)), in_next_state=False)
         if all(trials.try_cells(write_context(graph, outline), [claim])):
@@ -65,7 +65,7 @@ def drop_implied_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials,
 
 def can_change_premise(cells: Sequence[CellProof], name: str) -> bool:
     """Whether each cell is a single BY that assumes the conjunct only in the first state."""
-    return all(cell.is_leaf and name not in (*cell.primed, *cell.cited_conjuncts) for cell in cells)
+    return all(cell.is_leaf and name not in cell.primed for cell in cells)
 
 
 def _replace_conjunct(

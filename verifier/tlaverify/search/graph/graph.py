@@ -6,17 +6,28 @@ inductive proof slicing" (2024).
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from typing import Final
 
+from tlaverify.check.proofs.draft import OpenLeaf
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.cells import CellProof, distinct
+from tlaverify.search.graph.cells import (
+    INIT,
+    NEXT,
+    WHOLE,
+    CellFailure,
+    CellKey,
+    CellPlan,
+    CellProof,
+    distinct,
+)
 from tlaverify.search.graph.nesting import with_quantifiers_in_line
 from tlaverify.search.infer.clauses.simplify import NUMBERS, clause_of
 
@@ -29,6 +40,15 @@ class Role(IntEnum):
     TYPES = auto()
     STEP_GOAL = auto()
     """An action that the invariant implies, for a temporal property.  It is not part of the invariant."""
+
+
+@dataclass(frozen=True, slots=True)
+class Conjunct:
+    """A named formula.  ``defined``: whether the specification's module defines the name."""
+
+    name: str
+    formula: Term
+    defined: bool = False
 
 
 @dataclass
@@ -55,9 +75,17 @@ class GraphRow:
 
 
 class ProofGraph:
-    """The proved conjuncts of all checks of one system.
+    """Conjuncts of one system, and their cells.
+
+    A model has one graph of all that is proved.  A search extends an ``extract`` of it by its candidates, and
+    the model's graph absorbs that if all cells are proved.
 
     rows      by the names of the conjuncts.
+    plans     for each cell, the plan that has proved it, or else the one to begin with.
+    proved    the cells whose plans are proved.
+    failures  the last attempt at each other cell, if there was one.
+    families  for each family of sets such as quorums, theorems about it by their preferred names.
+    premises_of_facts  the assumptions from the TLC model that each of these theorems needs.
     reasons   for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
     replaced  the present name for each name that has left the graph; empty if nothing has taken its place.
     """
@@ -67,6 +95,64 @@ class ProofGraph:
         self.rows: dict[str, GraphRow] = {}
         self.reasons: dict[tuple[str, str], str] = {}
         self.replaced: Final[dict[str, str]] = {}
+        self.plans: Final[dict[CellKey, CellPlan]] = {}
+        self.proved: Final[set[CellKey]] = set()
+        self.failures: Final[dict[CellKey, CellFailure]] = {}
+        self.families: Final[dict[Term, Mapping[str, Term]]] = {}
+        self.premises_of_facts: Final[dict[Term, Sequence[Term]]] = {}
+
+    def propose(self, conjunct: Conjunct, role: Role) -> None:
+        """Add a row without cells, unless the graph has the conjunct."""
+        if conjunct.name not in self.rows:
+            definition = "" if conjunct.defined else print_formula(conjunct.formula, self.system)
+            cell = CellProof(conjunct.name, proof=OpenLeaf())
+            self.rows[conjunct.name] = GraphRow(conjunct.formula, role, definition, None, cell)
+
+    def extract(self, names: Iterable[str]) -> ProofGraph:
+        """A graph with those of the named rows that exist, and all that they depend on."""
+        part = ProofGraph(self.system)
+        part.absorb(self, self.reach(name for name in names if name in self.rows))
+        return part
+
+    def absorb(self, other: ProofGraph, names: Iterable[str]) -> None:
+        """Copy proved rows with their cells.  A row that this graph has keeps its own proof."""
+        new = {name: replace(other.rows[name]) for name in names if name not in self.rows}
+        plans = {key: plan for key, plan in other.plans.items() if key.conjunct in new}
+        self.rows.update(new)
+        self.plans.update(plans)
+        self.proved.update(other.proved.intersection(plans))
+        if any(plan.quorums for plan in plans.values()):
+            self.families.update(other.families | self.families)
+            self.premises_of_facts.update(other.premises_of_facts)
+
+    @property
+    def stuttering_column(self) -> int:
+        return len(self.system.actions) + 1
+
+    def find_proved_plan(self, key: CellKey) -> CellPlan | None:
+        """The plan that has proved the cell: by itself, with its whole column, or with its whole row."""
+        for covering in (key, CellKey(WHOLE, key.column)):
+            if covering in self.proved:
+                return self.plans[covering]
+        row = CellKey(key.conjunct, NEXT)
+        if row not in self.proved or key.column == INIT:
+            return None
+        plan = self.plans[row]
+        return plan if plan.implied or key.column != self.stuttering_column else None
+
+    def list_open_cells(self) -> list[CellKey]:
+        return [key for key in self.plans if self.find_proved_plan(key) is None]
+
+    def inductive_subset(self) -> list[str]:
+        """The largest set of rows whose cells are all proved from premises within the set."""
+
+        def list_failing(kept: list[str]) -> set[str]:
+            plans = ((key, self.find_proved_plan(key)) for key in self.plans if key.conjunct in kept)
+            return {
+                key.conjunct for key, p in plans if p is None or {*p.premises, *p.primed}.difference(kept)
+            }
+
+        return houdini(self.rows, list_failing)
 
     def add(self, row: GraphRow) -> None:
         """Add a conjunct.  Of two proofs, the one that assumes less serves the users of both."""
@@ -146,9 +232,6 @@ class ProofGraph:
         """Remove the type invariant ``weak``, and let the cells assume ``strong`` instead."""
         del self.rows[weak]
         self.rows = {strong: self.rows[strong], **self.rows}  # the types come first
-        for row in self.rows.values():
-            if weak in row.consecution.cited_conjuncts:  # the step of the stronger one may need lemmas
-                row.consecution = row.consecution.assume_cited([weak])
         self.rename(weak, strong)
 
     def rename(self, old: str, new: str) -> None:
@@ -175,4 +258,4 @@ def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 
 
 def _count_demands(row: GraphRow) -> tuple[int, ...]:
     cell = row.consecution
-    return len(row.restrictions), len(cell.primed), len(cell.cited_conjuncts), len(cell.premises)
+    return len(row.restrictions), len(cell.primed), len(cell.premises)

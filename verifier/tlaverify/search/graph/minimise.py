@@ -9,7 +9,7 @@ types and the actions always stay, so that a step survives most changes of the s
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -30,6 +30,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.printing import called
 from tlaverify.search.engine.effort import FIRST_PASSES, Effort
+from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import Outline
@@ -45,6 +46,8 @@ _EASY_SHARE: Final = 0.05
 
 That leaves it four times what it needed.  A trial that lacks a fact often uses up its whole budget.
 """
+_MAX_WORK_OF_ASSUMPTIONS: Final = 1.5
+"""The nominal seconds for finding the assumptions of a cell.  This is one turn of a search."""
 _MAX_WORK: Final = 10.0
 _MAX_WORK_OF_STEP: Final = 1.0
 """The nominal seconds after which the trials end, for the module and for one step.
@@ -54,27 +57,11 @@ A proof should not take much longer to shorten than to find, and one hard step s
 
 
 def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
-    """Shorten all steps in rounds, so that the workers share the trials and the steps share the budget."""
-    for row in graph.rows.values():
-        cell = row.consecution
-        # Citing the step of the types would give the solver Next a second time.
-        if all(case.is_leaf for case in cell.cases or [cell]):
-            row.consecution = cell.assume_cited(cell.cited_conjuncts)
+    """Shorten the cells, and the steps of the theorems below them."""
     steps = [
         _Step(obligation, leaf, graph, outline) for obligation, leaf in trials.list_leaves(graph, outline)
     ]
-    removals = {step: step.propose_removals() for step in steps}
-    while sum(step.work for step in steps) < _MAX_WORK:
-        batches: dict[Effort, list[tuple[_Step, list[str]]]] = {}
-        for step in steps:
-            if step.work < _MAX_WORK_OF_STEP and (names := next(removals[step], None)):
-                batches.setdefault(step.effort, []).append((step, names))
-        if not batches:
-            break
-        for effort, batch in batches.items():
-            results = trials.run([step.without(names) for step, names in batch], effort)
-            for (step, names), result in zip(batch, results, strict=True):
-                step.record(names, result)
+    minimise(steps, trials.run, _MAX_WORK, _MAX_WORK_OF_STEP)
     proofs = {step.obligation.step: step.proof for step in steps}
     replace_leaves(graph, outline, proofs, {step.obligation.step: step.idle for step in steps})
     graph.remove_unused_lemmas()
@@ -86,16 +73,42 @@ def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: Cell
     replace_leaves(graph, outline, proofs, {})
 
 
-class _Step:
+def find_needed_assumptions(
+    obligation: Obligation, assumptions: Iterable[Term], effort: Effort, trials: CellTrials
+) -> list[Term]:
+    """Those of the assumptions without which this effort does not prove the obligation."""
+    leaf = _Assumptions(obligation, effort, assumptions)
+    minimise([leaf], trials.check, _MAX_WORK_OF_ASSUMPTIONS * trials.prover.options.budget)
+    return leaf.kept
+
+
+class _Assumptions(ShrinkingLeaf[Term]):
+    def __init__(self, obligation: Obligation, effort: Effort, assumptions: Iterable[Term]) -> None:
+        super().__init__(obligation, effort)
+        # The work may not suffice to test all.  Switches and bounds exclude cases that the user cares about.
+        self.kept = sorted(assumptions, key=lambda f: (not is_builtin(f, "="), not is_builtin(f, "<")))
+
+    def propose_removals(self) -> Iterator[list[Term]]:
+        return bisect(self.kept, lambda: self.kept)
+
+    def without(self, citations: Collection[Term]) -> Obligation:
+        hypotheses = tuple(h for h in self.obligation.hypotheses if h.statement not in citations)
+        return replace(self.obligation, hypotheses=hypotheses)
+
+    def accept(self, citations: Collection[Term], result: Result) -> None:
+        self.obligation = self.without(citations)
+        self.kept = [formula for formula in self.kept if formula not in citations]
+
+
+class _Step(ShrinkingLeaf[str]):
     """A leaf proof and its obligation, which lose the same citations.
 
     idle  the lost premises.
-    work  the nominal seconds of its trials.
     """
 
     def __init__(self, obligation: Obligation, proof: ByProof, graph: ProofGraph, outline: Outline) -> None:
-        self.obligation, self.proof = obligation, proof
-        self.effort, self.work = _EFFORT, 0.0
+        super().__init__(obligation, _EFFORT)
+        self.proof = proof
         self._outline: Final = outline
         self._conjuncts: Final = set(graph.conjuncts)
         self._types: Final = set(graph.select(Role.TYPES))
@@ -133,23 +146,20 @@ class _Step:
             tuple(name for name in self.proof.definitions if name not in gone),
         )
 
-    def record(self, names: Collection[str], result: Result) -> None:
-        """Take note of the trial without these citations."""
-        self.work += result.work
-        if result.proved:
-            self.remove(names)
-            if _is_easy(result):
-                self.effort = _EASY_EFFORT
+    def accept(self, citations: Collection[str], result: Result) -> None:
+        self.remove(citations)
+        if _is_easy(result):
+            self.effort = _EASY_EFFORT
 
     def propose_removals(self) -> Iterator[list[str]]:
-        """The citations to try without, one kind after the other.  The caller records each trial."""
-        yield from _bisect(self._list_lemmas(), self._list_lemmas)
-        yield from _bisect(self._list_background(), self._list_background)
+        """The citations to try without, one kind after the other."""
+        yield from bisect(self._list_lemmas(), self._list_lemmas)
+        yield from bisect(self._list_background(), self._list_background)
         helpers = self._list_helpers()
         misleading = [name for name in helpers if self._may_mislead(name)]
         if helpers != misleading:
             yield helpers
-        yield from _bisect(misleading, self._list_helpers)
+        yield from bisect(misleading, self._list_helpers)
 
     def _may_mislead(self, helper: str) -> bool:
         """Whether hiding the helper is worth a trial.  A tuple, an enumeration or an interval is harmless."""
@@ -205,22 +215,6 @@ class _Step:
         stated = symbols_in(self.obligation.goal)
         symbols = ((n, self._symbols.get(n)) for n in self.proof.definitions if n not in self._conjuncts)
         return [name for name, s in symbols if s is not None and s.level <= highest and s not in stated]
-
-
-def _bisect(names: list[str], remaining: Callable[[], list[str]]) -> Iterator[list[str]]:
-    """Propose all names, and then each half of those that stay.  Most citations are needless."""
-    present = remaining()
-    names = [name for name in names if name in present]
-    if names:
-        yield names
-    while len(names) > 1 and set(names) & set(remaining()):
-        middle = len(names) // 2
-        first, names = names[:middle], names[middle:]
-        yield from _bisect(first, remaining)
-        # If the whole first half could go, the second half has a needed name, and would fail as a whole.
-        if set(first) & set(remaining()):
-            yield from _bisect(names, remaining)
-            return
 
 
 def _is_easy(result: Result) -> bool:

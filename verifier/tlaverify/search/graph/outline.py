@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
@@ -10,19 +11,28 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import print_formula
 from tlaverify.search.graph.nesting import nested
 from tlaverify.search.infer.problem.fresh_names import unused_name
 
+THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
+"""The preferred names of the invariant and of the theorems about it."""
+
 
 @dataclass(frozen=True, slots=True)
 class SystemText:
-    """The texts of ``Init``, ``[Next]_v``, ``UNCHANGED v`` and each action, as operands of a conjunction."""
+    """The texts of ``Init``, ``[Next]_v``, ``UNCHANGED v`` and each action, as operands of a conjunction.
+
+    above_actions  the definitions that turn ``next`` into the disjunction of the actions.
+    """
 
     init: str
+    next: str
     step: str
     unchanged: str
     actions: tuple[str, ...]
+    above_actions: tuple[str, ...]
 
 
 @dataclass
@@ -30,7 +40,8 @@ class InductionLemmas:
     """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
 
     roots       rows of the graph.  The invariant has all conjuncts that they reach.
-    stuttering  the proof of the stuttering step.
+    stuttering  the proof of the stuttering step, unless the graph has cells for stuttering.
+    columns     the steps that prove a column for all conjuncts at once.
     """
 
     name: str
@@ -38,6 +49,7 @@ class InductionLemmas:
     consecution: str
     roots: list[str] = field(default_factory=list)
     stuttering: ByProof = OBVIOUS
+    columns: dict[int, CellProof] = field(default_factory=dict)
 
 
 @dataclass
@@ -66,6 +78,7 @@ class Outline:
     cited_for    the fact to cite in place of a fact.
     corollaries  the fact to cite beside a fact.
     derived      the goals that their theorems derive from the invariant.
+    libraries    the further modules to extend if a name is used.
     """
 
     name: str
@@ -83,6 +96,7 @@ class Outline:
     cited_for: dict[str, str] = field(default_factory=dict)
     corollaries: dict[str, str] = field(default_factory=dict)
     derived: set[str] = field(default_factory=set)
+    libraries: dict[str, tuple[str, ...]] = field(default_factory=dict)
 
     def take_name(self, preferred: str) -> str:
         name = unused_name(preferred, self.taken)

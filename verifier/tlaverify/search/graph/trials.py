@@ -1,37 +1,73 @@
-"""Try quickly whether a changed cell is still proved.  A trial only guides the edits of the graph."""
+"""Turn the text of cells into obligations, and check them.  A trial only guides the work on the graph."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from tlaverify.check.proofs.draft import ByProof, leaves
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import covers
 from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Cause, Error, Unknown, word
 from tlaverify.search.engine.checker import Checker
-from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
+from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.writer import find_repeated_cells, write_proof
+from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 
 
 @dataclass(frozen=True, slots=True)
 class CellTrials:
-    """``read`` elaborates a text of the proof module.  ``status`` may raise KeyboardInterrupt."""
+    """Reads and checks versions of the proof module in ``path``.  The file is not written.
+
+    roots    the folders with the modules that it extends.
+    status   is called with a line about the progress.  It may raise KeyboardInterrupt.
+    options  replace the prover's own.
+    """
 
     checker: Checker
-    read: Callable[[str], Snapshot]
-    status: Callable[[str], None]
+    workspace: Workspace
+    path: Path
+    roots: tuple[Path, ...]
+    status: Callable[[str], None] = lambda _: None
+    options: Options | None = None
+
+    @property
+    def prover(self) -> Prover:
+        return self.checker.prover
+
+    def read(self, text: str) -> Snapshot:
+        charge(Operation.PROOF_CHARACTER, len(text))
+        return self.workspace.change(self.path, text, self.roots)
+
+    def choose_options(self, effort: Effort) -> Options:
+        """Only the full effort looks for counterexamples."""
+        options = self.options or self.prover.options
+        if effort == ALL_PASSES:
+            return options
+        if options.encodings is not None or "z3" not in options.solvers:  # the user's choice comes first
+            effort = replace(effort, encodings=None)
+        elif effort.encodings and not effort.portfolio:  # starting cvc5 takes longer than such an attempt
+            options = replace(options, solvers=("z3",))
+        # Many trials fail, and then the queries after the first failure need not be encoded.
+        return replace(effort.apply(options), trial=True)
+
+    def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
+        return self.checker.check(obligations, self.choose_options(effort))
 
     def run(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
+        """Like ``check``, for an edit of a finished proof."""
         self.status("shortening the proof")
-        # Many trials fail, and then the queries after the first failure need not be encoded.
-        options = replace(effort.apply(self.checker.prover.options), trial=True)
-        return self.checker.check(obligations, options)
+        return self.check(obligations, effort)
 
     def prove_all(self, obligations: Sequence[Obligation], effort: Effort) -> bool:
         return all(result.proved for result in self.run(obligations, effort))
@@ -45,7 +81,6 @@ class CellTrials:
         """
         if not cells:
             return
-        cells = [cell.assume_cited(cell.cited_conjuncts) for cell in cells]
         lemmas = [
             ModuleUnit("LEMMA", f"Trial__{i}", cell.statement, cell.citations) for i, cell in enumerate(cells)
         ]
@@ -78,7 +113,24 @@ class CellTrials:
         if snapshot.diagnostics:
             return {}
         found: dict[str, list[Obligation]] = {}
-        for theorem in snapshot.theorems.values():
-            for obligation in theorem.obligations:
-                found.setdefault(obligation.step, []).append(obligation)
+        for obligation in list_obligations(snapshot):
+            found.setdefault(obligation.step, []).append(obligation)
         return found
+
+
+def list_obligations(snapshot: Snapshot) -> list[Obligation]:
+    return [obligation for theorem in snapshot.theorems.values() for obligation in theorem.obligations]
+
+
+def is_cut_short(result: Result) -> bool:
+    """Whether every solver ran out of resources. That suggests a long query, not a missing lemma."""
+    if not isinstance(result.verdict, Unknown):
+        return False
+    outcomes = (a.outcome for a in result.attempts if "uninterpreted" not in a.encoding)  # it always gives up
+    return all(o is None or o.cause is not Cause.INCOMPLETE for o in outcomes)
+
+
+def reason_of(result: Result) -> str:
+    """Why an obligation is not proved; never empty."""
+    verdict = result.verdict
+    return (verdict.reason if isinstance(verdict, Unknown | Error) else "") or word(verdict)

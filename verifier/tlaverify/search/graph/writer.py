@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Iterable, Iterator, Mapping, Set
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
-from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import numbered, renamed_proof, words_in
-from tlaverify.search.graph.cells import AND, CellProof, join_steps
+from tlaverify.search.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellProof, distinct, join_steps
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import InductionLemmas, Outline
 
@@ -25,7 +25,55 @@ def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) 
         units += _write_induction(graph, outline, induction)
     for name, unit in outline.below.items():
         units.append(_write_step_lemma(graph, outline, name) if name in outline.step_lemmas else unit)
-    used = set(outline.theorems)
+    return _keep_used(graph, outline, units, outline.theorems, with_numbers)
+
+
+def write_trial(
+    graph: ProofGraph, outline: Outline, cells: Mapping[str, Mapping[CellKey, CellProof]]
+) -> ProofModule:
+    """A module that proves only these cells, which are grouped by the names of their lemmas.
+
+    Each has the same obligations as in the whole module without numbers, so no cell is proved twice.
+    """
+    open_end = DraftStep("", "QED", OpenLeaf())
+    units = [replace(unit, proof=None) for unit in _write_preamble(graph, outline)]
+    units += (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
+    for lemma, own in cells.items():
+        steps: list[DraftStep] = []
+        cases: dict[str, list[DraftStep]] = {}
+        for key, cell in own.items():
+            label, *inner = list_labels(key)
+            if inner:
+                cases.setdefault(label, []).append(cell.as_step(*inner))
+            else:
+                steps.append(cell.as_step(label))
+        steps += (DraftStep(label, "TRUE", StepsProof((*row, open_end))) for label, row in cases.items())
+        units.append(ModuleUnit("LEMMA", lemma, "TRUE", StepsProof((*steps, open_end))))
+    return _keep_used(graph, outline, units, cells)
+
+
+def write_fact(graph: ProofGraph, outline: Outline, name: str) -> ProofModule:
+    """A module that proves only this auxiliary theorem."""
+    return _keep_used(graph, outline, list(_write_preamble(graph, outline)), [name])
+
+
+def list_labels(key: CellKey) -> tuple[str, ...]:
+    """The labels of the steps that lead to a cell, from level 1."""
+    if key.conjunct == WHOLE:
+        return (str(key.column),)
+    if key.column in (INIT, NEXT):
+        return (key.conjunct,)
+    return key.conjunct, str(key.column)
+
+
+def _keep_used(
+    graph: ProofGraph,
+    outline: Outline,
+    units: list[ModuleUnit],
+    roots: Iterable[str],
+    with_numbers: bool = False,
+) -> ProofModule:
+    used = set(roots)
     kept: list[ModuleUnit] = []
     for unit in reversed(units):
         if unit.identifier not in used:
@@ -37,7 +85,8 @@ def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) 
             proof = numbered(proof)
         kept.insert(0, replace(unit, proof=proof))
         used.update(list_words(kept[0]))
-    return _assemble(outline, kept)
+    libraries = (module for name, modules in outline.libraries.items() if name in used for module in modules)
+    return replace(_assemble(outline, kept), extends=distinct((*outline.extends, *libraries)))
 
 
 def write_context(graph: ProofGraph, outline: Outline) -> ProofModule:
@@ -86,18 +135,23 @@ def find_repeated_cells(graph: ProofGraph, outline: Outline) -> set[str]:
 
 
 def list_members(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> list[str]:
-    """The conjuncts of an induction's invariant.  A step comes before the steps that cite it."""
+    """The conjuncts of an induction's invariant."""
     reached = (name for name in graph.reach(induction.roots) if name not in outline.derived)
-    rows = {name: graph.rows[name] for name in reached if graph.rows[name].role is not Role.STEP_GOAL}
-    cells = (cell for row in rows.values() for cell in (row.initiation, row.consecution) if cell)
-    cited = {name for cell in cells for name in cell.cited_conjuncts}
-    return sorted(rows, key=lambda name: name not in cited)
+    return [name for name in reached if graph.rows[name].role is not Role.STEP_GOAL]
 
 
 def list_words(unit: ModuleUnit) -> list[str]:
     """The identifiers in a unit, without those in comments."""
-    lines = (line for line in unit.text().split("\n") if not line.lstrip().startswith("\\*"))
-    return [word for line in lines for word in words_in(line)]
+    return words_in(" ".join((unit.name, unit.statement, *_list_texts(unit.proof))))
+
+
+def _list_texts(draft: Draft | None) -> Iterator[str]:
+    if isinstance(draft, ByProof):
+        yield from (*draft.facts, *draft.definitions)
+    elif isinstance(draft, StepsProof):
+        for step in draft.steps:
+            yield step.statement
+            yield from _list_texts(step.proof)
 
 
 def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]:
@@ -109,20 +163,31 @@ def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]
     yield from outline.above.values()
 
 
+def _write_invariant(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> ModuleUnit:
+    body = "\n".join(f"/\\ {name}" for name in list_members(graph, outline, induction))
+    return ModuleUnit("", induction.name, body, comment=Comment.INVARIANT)
+
+
 def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> Iterator[ModuleUnit]:
     whole, system = induction.name, outline.system
-    names = list_members(graph, outline, induction)
-    rows = [graph.rows[name] for name in names]
-    yield ModuleUnit("", whole, "\n".join(f"/\\ {name}" for name in names), comment=Comment.INVARIANT)
+    rows = [graph.rows[name] for name in list_members(graph, outline, induction)]
+    columns = {column: cell.as_step(str(column)) for column, cell in sorted(induction.columns.items())}
+    yield _write_invariant(graph, outline, induction)
 
-    steps = [row.initiation.as_step() for row in rows if row.initiation]
+    if INIT in columns:
+        steps = [columns.pop(INIT)]
+    else:
+        steps = [row.initiation.as_step() for row in rows if row.initiation]
     yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
 
-    # Stuttering comes first, so that the steps that a repair appends are numbered in order.
-    stuttering = CellProof(whole, (whole,), system.unchanged, proof=induction.stuttering)
-    steps = [stuttering.as_step(STUTTERING), *(row.consecution.as_step() for row in rows)]
-    claim = replace(stuttering, action=system.step)
-    yield ModuleUnit("LEMMA", induction.consecution, claim.statement, join_steps(steps, [whole]))
+    claim, steps = CellProof(whole, (whole,), system.step), list(columns.values())
+    if all(key.column != graph.stuttering_column for key in graph.plans):
+        # Stuttering comes first, so that the steps that a repair appends are numbered in order.
+        steps.append(replace(claim, action=system.unchanged, proof=induction.stuttering).as_step(STUTTERING))
+    if len(columns) < graph.stuttering_column:
+        steps += (row.consecution.as_step() for row in rows)
+    definitions = (whole, *system.above_actions) if columns else (whole,)
+    yield ModuleUnit("LEMMA", induction.consecution, claim.statement, join_steps(steps, definitions))
 
 
 def _write_step_lemma(graph: ProofGraph, outline: Outline, name: str) -> ModuleUnit:

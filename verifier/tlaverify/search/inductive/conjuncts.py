@@ -19,9 +19,9 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, co
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.graph import Conjunct
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.types import typing_of
-from tlaverify.search.invariance.certify.plan import Conjunct
 
 
 @dataclass(frozen=True, slots=True)

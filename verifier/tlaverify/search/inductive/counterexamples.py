@@ -36,8 +36,9 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
 from tlaverify.search.engine.checker import Checker
+from tlaverify.search.graph.cells import CellKey
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
-from tlaverify.search.inductive.proof import CellKey, columns_of
+from tlaverify.search.inductive.table import columns_of
 from tlaverify.solvers.incremental import Open
 from tlaverify.solvers.minimal import minimal
 

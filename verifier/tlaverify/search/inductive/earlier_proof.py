@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from tlaverify.search.invariance.certify.plan import THEOREMS
+from tlaverify.search.graph.outline import THEOREMS
 
 _DEFINITION: Final = re.compile(r"^(\w+) ==(.*(?:\n .*)*)", re.MULTILINE)
 _THEOREM: Final = re.compile(r"^THEOREM \w+ ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -16,7 +16,6 @@ from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.ask import InvariantSearch
@@ -87,12 +86,3 @@ def _explore(
                     ModelChecker(FiniteModel(instance), [*open_], assumed.undecided, report).explore(
                         max_states
                     )
-
-
-def doubtful_conjuncts(premises: Mapping[str, frozenset[str] | None]) -> list[str]:
-    """The conjuncts outside the largest inductive subset. Only these can be false in a reachable state.
-
-    premises  for each conjunct, the conjuncts that its proofs assume; None if one of its cells is open.
-    """
-    kept = houdini(premises, lambda kept: [n for n in kept if (own := premises[n]) is None or own - {*kept}])
-    return [name for name in premises if name not in kept]

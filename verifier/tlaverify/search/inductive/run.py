@@ -10,6 +10,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Final, TypeVar
 
+from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
@@ -35,25 +36,28 @@ from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.subject import Question, Subject, read_subject, state_predicates
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.effort import ALL_PASSES
-from tlaverify.search.inductive.cells import CellSolver
+from tlaverify.search.graph.builder import CellBuilder
+from tlaverify.search.graph.cells import CellKey, CellPlan
+from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.prover import UNREADABLE, CellProver
+from tlaverify.search.graph.trials import list_obligations, reason_of
 from tlaverify.search.inductive.conjuncts import split_candidate
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch
 from tlaverify.search.inductive.in_model import check_in_model
 from tlaverify.search.inductive.lemmas import is_keyword, require_new_names, split_lemma
-from tlaverify.search.inductive.proof import CellKey, CellProofBuilder, columns_of
-from tlaverify.search.inductive.reachable import doubtful_conjuncts, find_violations
+from tlaverify.search.inductive.premises import PremiseSearch
+from tlaverify.search.inductive.reachable import find_violations
 from tlaverify.search.inductive.stored_plans import load_plans, save_plans
 from tlaverify.search.inductive.table import (
     NOT_REACHED,
-    UNREADABLE,
     Cell,
     CellStatus,
     ConjunctRow,
     InductionTable,
     LiveCells,
     ModelOutcome,
+    columns_of,
 )
-from tlaverify.search.inductive.table_proof import TableProof, reason_of
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
@@ -196,29 +200,25 @@ class _Run:
         self._asked = 0
         self._violated: dict[str, CheckAnswer] = {}
         self._untyped = [v for v in self._system.variables if v not in typing.types]
-        families = self._conjectures()
-        path, roots = self._search.checker.path, self._search.checker.roots
-        self._proof = TableProof(
-            self._problem,
-            candidate,
-            families,
-            self._checker,
-            name=path.stem,
-            read=lambda text: workspace.change(path, text, roots),
-        )
+        # The table has its own search for counterexamples, which satisfy all conjuncts.
+        own_options = replace(ALL_PASSES.apply(prover.options), hints=False)
+        self._trials = replace(self._search.checker, checker=self._checker, options=own_options)
+        self._graph, self._cell_prover = ProofGraph(self._system), CellProver(self._trials)
+        for conjunct in candidate.conjuncts:
+            self._graph.propose(conjunct, Role.GOAL)
+        self._builder = CellBuilder(self._problem, self._graph, self._trials.path.stem)
         counterexamples = CounterexampleSearch(
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
-        self._solver = CellSolver(
-            self._problem,
-            candidate,
-            self._proof,
+        self._premises = PremiseSearch(
+            self._builder,
+            self._cell_prover,
             counterexamples,
+            candidate.types,
             lambda: [self._types.formula] if self._types else [],
         )
 
     def table(self) -> InductionTable:
-        solver, names = self._solver, [column.name for column in self._columns]
         proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
         cache, file = self._options.cache, self._question.file
         in_model, assumed, states = ModelOutcome(), None, self._options.max_states
@@ -226,8 +226,9 @@ class _Run:
             unmet = self._search_unless_failed(
                 "contradiction", lambda: require_consistent(self._problem, self._prover)
             )
-            solver.solve(load_plans(cache.modules, file, names) if cache else {})
-            if len(solver.proved) < len(solver.plans):
+            self._cell_prover.prove_conjectures(self._builder, self._conjectures())
+            self._premises.decide_cells(load_plans(cache.modules, file, self._problem) if cache else {})
+            if self._graph.list_open_cells():
                 self._explore()
             else:
                 proof, objection, work, assumed = self._certify()
@@ -244,10 +245,8 @@ class _Run:
         warnings += in_model.warnings
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         if cache is not None:
-            save_plans(cache.modules, file, names, solver.plans)
-        builder = CellProofBuilder(self._problem, self._candidate, solver.plans, {}, "")
-        used = any(solver.plans[key].step.optional for key in solver.proved) or bool(solver.refuted)
-        assumptions = self._problem.assumptions(() if used else self._problem.from_model)
+            save_plans(cache.modules, file, self._problem, self._graph)
+        assumptions = self._problem.assumptions(self._list_unused_assumptions())
         unsaid = () if proof or interrupted else likely_assumptions(self._problem)
         return InductionTable(
             self._question,
@@ -255,7 +254,7 @@ class _Run:
             title=" /\\ ".join(name for name, _ in self._given),
             invariants=tuple(name for name, _ in self._invariants),
             columns=self._columns,
-            rows=tuple(self._rows(builder)),
+            rows=tuple(self._rows()),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             untyped=tuple(v.name for v in self._untyped),
             types=() if proof or interrupted else self._flag_for_types(),
@@ -277,19 +276,26 @@ class _Run:
 
     def _on_ask(self) -> None:
         self._asked += 1
-        solver = self._solver
-        self._options.on_cells(self._statuses())
-        self._options.status(
-            f"cells decided: {len(solver.proved) + len(solver.refuted)} of {len(solver.plans)}"
-        )
+        rows: LiveCells = {}
+        for key in self._premises.cells:
+            rows.setdefault(key.conjunct, []).append(self._find_status(key))
+        decided = sum(row.count(CellStatus.PROVED) for row in rows.values()) + len(self._premises.refuted)
+        self._options.on_cells(rows)
+        self._options.status(f"cells decided: {decided} of {len(self._premises.cells)}")
 
-    def _statuses(self) -> LiveCells:
-        solver = self._solver
-        known = dict.fromkeys(solver.reasons, CellStatus.UNKNOWN)
-        known |= dict.fromkeys(solver.refuted, CellStatus.COUNTEREXAMPLE)
-        known |= dict.fromkeys(solver.proved, CellStatus.PROVED)
-        columns = range(len(self._columns))
-        return {c.name: [known.get(CellKey(c.name, i)) for i in columns] for c in self._candidate.conjuncts}
+    def _find_status(self, key: CellKey) -> CellStatus | None:
+        if key in self._premises.refuted:
+            return CellStatus.COUNTEREXAMPLE
+        if self._graph.find_proved_plan(key):
+            return CellStatus.PROVED
+        return CellStatus.UNKNOWN if key in self._graph.failures else None
+
+    def _list_unused_assumptions(self) -> set[Term]:
+        """The assumptions from the TLC model on which no answer rests.  A counterexample satisfies all."""
+        if self._premises.refuted:
+            return set()
+        cited = (plan.assumptions for plan in self._graph.plans.values())
+        return set(self._problem.from_model).difference(*cited, *self._graph.premises_of_facts.values())
 
     @cached_property
     def _types(self) -> Typing | None:
@@ -325,16 +331,11 @@ class _Run:
         return self._checker.search_unless_failed(name, key, search)
 
     def _explore(self) -> None:
-        solver, premises = self._solver, dict[str, frozenset[str] | None]()
-        for conjunct in self._candidate.conjuncts:
-            keys = [CellKey(conjunct.name, column) for column in range(len(self._columns))]
-            own = frozenset(name for key in keys for name in solver.plans[key].premises)
-            premises[conjunct.name] = own if solver.proved.issuperset(keys) else None
-        doubtful = doubtful_conjuncts(premises)
+        inductive = self._graph.inductive_subset()  # only the others can be false in a reachable state
         checks = [
             Check(CheckKind.INVARIANT, c.name, c.formula)
             for c in self._candidate.conjuncts
-            if c.name in doubtful
+            if c.name not in inductive
         ]
         find_violations(
             self._search,
@@ -346,44 +347,53 @@ class _Run:
 
     def _certify(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
         """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
-        proof = self._proof.elaborate(self._solver.proof_plans)
-        obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
-        found = dict(self._proof.results(obligations, ALL_PASSES))
-        results = [found[number] for number in range(len(obligations))]
-        assumed = tuple(formula for _, formula in self._problem.assumptions(proof.builder.plan.left_out))
+        builder, candidate = self._builder, self._candidate
+        goal = builder.scope.operand(candidate.formula)
+        parts = (conjunct.name for conjunct in candidate.conjuncts if not conjunct.defined)
+        by_parts = ByProof((), (builder.whole, *builder.scope.called(candidate.opened), *parts))
+        builder.conclude(goal, DraftStep("1", f"{builder.whole} <=> {goal}", by_parts))
+        text = builder.write_module().text()
+        snapshot = self._trials.read(text)
+        results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
+        assumed = tuple(formula for _, formula in self._problem.assumptions(self._list_unused_assumptions()))
         claim = builtin("[]", self._candidate.formula)
         objections = (
-            *(f"{UNREADABLE}: {d.message}" for d in proof.snapshot.diagnostics),
+            *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
             *(f"{r.step} is not proved: {reason_of(r)}" for r in results if not r.proved),
-            self._search.objection(claim, assumed, proof.snapshot, results) or "",
+            self._search.objection(claim, assumed, snapshot, results) or "",
         )
         return (
-            None if objections[0] else proof.text,
+            None if objections[0] else text,
             objections[0],
             max((r.work for r in results), default=0.0),
             assumed,
         )
 
-    def _rows(self, builder: CellProofBuilder) -> Iterator[ConjunctRow]:
+    def _rows(self) -> Iterator[ConjunctRow]:
         for conjunct in self._candidate.conjuncts:
-            cells = (self._cell(CellKey(conjunct.name, i), builder) for i in range(len(self._columns)))
+            cells = (self._cell(CellKey(conjunct.name, i)) for i in range(len(self._columns)))
             body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula
             formula = self._show(body, _FORMULA_WIDTH)
             yield ConjunctRow(
                 conjunct.name, formula, conjunct.defined, tuple(cells), self._violated.get(conjunct.name)
             )
 
-    def _cell(self, key: CellKey, builder: CellProofBuilder) -> Cell:
-        solver, column = self._solver, self._columns[key.column]
-        if key in solver.proved:
-            premises = solver.plans[key].premises
-            return Cell(key.conjunct, column, CellStatus.PROVED, builder.statement(key, premises), premises)
-        formula = builder.statement(key, (c.name for c in self._candidate.conjuncts))
-        cell = Cell(key.conjunct, column, CellStatus.UNKNOWN, formula)
-        if (found := solver.refuted.get(key)) is None:
-            return replace(cell, reason=solver.reasons.get(key, NOT_REACHED))
-        return replace(cell, status=CellStatus.COUNTEREXAMPLE, refutation=found)
+    def _cell(self, key: CellKey) -> Cell:
+        graph, status = self._graph, self._find_status(key) or CellStatus.UNKNOWN
+        plan = graph.find_proved_plan(key)
+        premises = plan.premises if plan and not plan.implied else tuple(graph.rows)
+        stated = self._builder.state_cell(key, CellPlan(premises))
+        cell = Cell(key.conjunct, self._columns[key.column], status, stated.statement)
+        if status is CellStatus.PROVED:
+            return replace(cell, premises=stated.premises)
+        if status is CellStatus.COUNTEREXAMPLE:
+            return replace(cell, refutation=self._premises.refuted[key])
+        if key in self._premises.lack_types:
+            return replace(
+                cell, reason="the solvers prove this step only if they may assume the type invariant"
+            )
+        return replace(cell, reason=graph.failures[key].reason if key in graph.failures else NOT_REACHED)
 
     def _show(self, formula: Term, width: int = ONE_LINE) -> str:
         return show(formula, width, names=NamesAt(self._system.module.scope))

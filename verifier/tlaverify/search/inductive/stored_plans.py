@@ -4,37 +4,62 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from tlaverify.search.inductive.proof import CellKey, CellPlan
-from tlaverify.search.invariance.certify.plan import StepPlan
+from tlaverify.search.engine.effort import Effort
+from tlaverify.search.graph.cells import NEXT, WHOLE, CellKey, CellPlan
+from tlaverify.search.graph.facts.helpers import Helpers
+from tlaverify.search.graph.graph import ProofGraph
+from tlaverify.search.inductive.table import columns_of
+from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 
 
-def load_plans(cache: ModuleCache, specification: Path, columns: Sequence[str]) -> dict[CellKey, CellPlan]:
+def load_plans(cache: ModuleCache, specification: Path, problem: Problem) -> dict[CellKey, CellPlan]:
     """The last plans of the cells. Their premises need not be conjuncts any more."""
     _, lines = cache.advice(_key(specification)) or ("", [])
-    found = {}
+    columns, found = [column.name for column in columns_of(problem.system)], {}
     for line in lines:
-        with suppress(ValueError, TypeError):
-            conjunct, column, premises, facts, quorum_fact, flags = json.loads(line)
-            optional, expanded, opaque, hard = map(bool, flags)
-            only = None if quorum_fact is None else int(quorum_fact)
-            step = StepPlan(tuple(map(str, facts)), optional, quorum_fact=only)
-            key = CellKey(str(conjunct), columns.index(column))
-            found[key] = CellPlan(tuple(map(str, premises)), step, expanded, opaque, hard=hard)
+        with suppress(ValueError, TypeError, LookupError):
+            entry = json.loads(line)
+            found[CellKey(entry["conjunct"], columns.index(entry["column"]))] = CellPlan(
+                premises=tuple(map(str, entry["premises"])),
+                assumptions=frozenset(problem.from_model[index] for index in entry["assumptions"]),
+                facts=tuple(map(str, entry["facts"])),
+                helpers=Helpers[entry["helpers"]],
+                opaque=bool(entry["opaque"]),
+                quorums=bool(entry["quorums"]),
+                quorum_fact=entry["quorum_fact"] and int(entry["quorum_fact"]),
+                effort=entry["effort"] and _read_effort(*entry["effort"]),
+            )
     return found
 
 
-def save_plans(
-    cache: ModuleCache, specification: Path, columns: Sequence[str], plans: Mapping[CellKey, CellPlan]
-) -> None:
-    lines = []
-    for (conjunct, column), plan in plans.items():
-        step, flags = plan.step, (plan.step.optional, plan.expanded, plan.opaque, plan.hard)
-        entry = conjunct, columns[column], plan.premises, step.facts or (), step.quorum_fact, flags
+def _read_effort(portfolio: str, factor: float, encodings: Sequence[str] | None) -> Effort:
+    return Effort(portfolio, float(factor), tuple(encodings) if encodings else None)
+
+
+def save_plans(cache: ModuleCache, specification: Path, problem: Problem, graph: ProofGraph) -> None:
+    """Store the plans of the cells that were attempted one by one."""
+    columns, lines = columns_of(problem.system), []
+    for key, plan in graph.plans.items():
+        was_attempted = key in graph.proved or (key in graph.failures and not graph.find_proved_plan(key))
+        if key.conjunct == WHOLE or key.column == NEXT or not was_attempted:
+            continue
+        entry = {
+            "conjunct": key.conjunct,
+            "column": columns[key.column].name,
+            "premises": plan.premises,
+            "assumptions": sorted(map(problem.from_model.index, plan.assumptions)),
+            "facts": plan.facts,
+            "helpers": plan.helpers.name,
+            "opaque": plan.opaque,
+            "quorums": plan.quorums,
+            "quorum_fact": plan.quorum_fact,
+            "effort": plan.effort and (plan.effort.portfolio, plan.effort.factor, plan.effort.encodings),
+        }
         lines.append(json.dumps(entry))
     cache.keep_advice(_key(specification), "", lines)
 

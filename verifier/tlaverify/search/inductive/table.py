@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import Enum
@@ -9,12 +10,10 @@ from typing import Final, Literal, TypeAlias
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.models.systems.system import Action
+from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.subject import Question, Subject
 
-UNREADABLE: Final = "the text of the proof cannot be read"
-"""The beginning of the reason if the generated proof module has an error."""
 NOT_REACHED: Final = "not reached"
 """The reason of a cell that no solver had tried when the run was interrupted."""
 
@@ -174,3 +173,15 @@ class InductionTable:
             return Inductiveness.VACUOUS if self.vacuous else Inductiveness.INDUCTIVE
         refuted = any(self.cells(CellStatus.COUNTEREXAMPLE))
         return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
+
+
+def columns_of(system: TransitionSystem) -> tuple[Column, ...]:
+    """Init, the actions and the stuttering step. Actions with the same name are numbered."""
+    total = Counter(["Init", "stuttering", *(action.name for action in system.actions)])
+    seen: Counter[str] = Counter()
+    actions = []
+    for action in system.actions:
+        seen[action.name] += 1
+        number = f"#{seen[action.name]}" if total[action.name] > 1 else ""
+        actions.append(Column(action.name + number, "action", action))
+    return Column("Init", "init"), *actions, Column("stuttering", "stuttering")

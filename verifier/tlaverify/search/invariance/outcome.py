@@ -9,14 +9,16 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.graph import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.sentence import sentence
 from tlaverify.search.infer.learn.reasons import TYPES, Reason
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.apart import Apart
-from tlaverify.search.invariance.certify.check import Checked
-from tlaverify.search.invariance.certify.plan import Conjunct, ProofPlan
+from tlaverify.search.invariance.checked import Checked, check_module
 from tlaverify.search.invariance.open_step import OpenStep
+from tlaverify.search.invariance.proof import InvariantProof
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +86,7 @@ class Synthesised:
         found = []
         for lemma, conjunct in self.lemmas.items():
             needs = tuple((names[r.target], r.action) for r in self.reasons if r.lemma == lemma)
-            described = describe_lemma(conjunct, self.checked.plan.problem)
+            described = describe_lemma(conjunct, self.checked.proof.problem)
             found.append(replace(described, needs=needs, sentence=sentence(lemma)))
         return tuple(found)
 
@@ -97,7 +99,7 @@ class Synthesised:
     @property
     def unused_assumptions(self) -> frozenset[Term]:
         """The assumptions from a TLC configuration that the proof does not need."""
-        return self.checked.plan.left_out
+        return frozenset() if self.checked.unproved else self.checked.unused_assumptions
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,14 +108,14 @@ class Inconclusive:
 
     interrupted  whether Ctrl-C ended the search.
     spent        the budget if it was used up; else 0.
-    plan         the plan of a proof with these lemmas, some of whose steps are false.
+    proof        a proof with these lemmas, some of whose steps are false.
     """
 
     lemmas: tuple[Conjunct, ...]
     open: OpenStep | None
     interrupted: bool = False
     spent: float = 0.0
-    plan: ProofPlan | None = None
+    proof: InvariantProof | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,3 +139,16 @@ def is_open(outcome: Inference) -> bool:
     if isinstance(outcome, Inconclusive):
         return not outcome.interrupted
     return bool(outcome.checked.unproved) and not (outcome.checked.interrupted or outcome.interrupted)
+
+
+def check_proof(proof: InvariantProof) -> Synthesised:
+    """Write and check the module of a proof whose cells have been attempted."""
+    return Synthesised(check_module(proof, proof.write_module(), proof.prover.trials), proof.lemmas)
+
+
+def try_proof(proof: InvariantProof, depth: Depth) -> Synthesised | None:
+    """Prove the open cells, and check the module.  Returns None if a step fails."""
+    if proof.find_failure(depth):
+        return None
+    result = check_proof(proof)
+    return None if is_open(result) else result

@@ -3,33 +3,35 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Final
 
-from tlaverify.search.invariance.certify.check import ProofChecker
-from tlaverify.search.invariance.certify.choose_facts import with_first_facts
+from tlaverify.check.proofs.draft import OpenLeaf, replaced
+from tlaverify.check.proofs.rename import numbered
+from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 
-_BUDGET_SHARE: Final = 0.1
-"""Some steps of an unfinished proof are false, and each of them uses up this share."""
 
-
-def partial_proof(outcome: Inference, checker: ProofChecker) -> str | None:
-    """The text of the module with the lemmas found so far; None if the search left no plan.
+def partial_proof(outcome: Inference) -> str | None:
+    """The text of the module with the lemmas found so far; None if the search has proposed none.
 
     An unproved step gets a step for each action. The steps that stay unproved are OMITTED.
     """
-    quick = replace(checker, effort=_BUDGET_SHARE)
     if isinstance(outcome, Synthesised):
-        checked = outcome.checked
-    elif isinstance(outcome, Inconclusive) and (plan := outcome.plan) is not None:
-        invariant = plan.invariant.with_all_premises(
-            c.name for c in (plan.invariant.goal, *plan.invariant.lemmas)
-        )
-        checked = quick.check(with_first_facts(replace(plan, invariant=invariant)))
+        proof = outcome.checked.proof
+    elif isinstance(outcome, Inconclusive) and outcome.proof is not None:
+        proof = outcome.proof
     else:
         return None
-    failed = [key for key in checked.steps(checked.unproved) if key.theorem == "consecution"]
-    whole = [key for key in failed if not checked.plan.step(key).split]
-    if whole and len(checked.plan.problem.system.actions) > 1:
-        checked = quick.check(checked.plan.with_steps(whole, split=True))
-    return checked.with_open_steps()
+    # Some cells are false, so none gets the attempts that are slow to fail.
+    proof.prover.prove_cells(proof, Depth.BRIEF, exhaustive=True, locate=True)
+    module = proof.write_module()
+    checked = check_module(proof, module, proof.prover.trials, ALL_PASSES_BRIEFLY)
+    omitted = {result.step: OpenLeaf("not proved") for result in checked.unproved}
+    units = (
+        replace(
+            unit, proof=unit.proof and numbered(replaced(unit.proof, omitted, f"{module.name}!{unit.name}"))
+        )
+        for unit in module.units
+    )
+    return replace(module, units=tuple(units)).text()

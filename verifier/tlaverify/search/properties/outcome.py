@@ -9,7 +9,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Symbol, Term, is_builtin, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.properties.parts import FairAction, Liveness, PropertyPart
 from tlaverify.search.properties.proof.module import PropertyPlan
 from tlaverify.search.properties.reduction import Reduced

@@ -25,6 +25,7 @@ from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.answers.answer import InferReport, ProofAttempt
 from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
 from tlaverify.search.engine.checker import Checker
+from tlaverify.search.graph.attempts import MOST_PASSES
 from tlaverify.search.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
 from tlaverify.search.graph.counting import cite_counting_lemmas
 from tlaverify.search.graph.graph import ProofGraph
@@ -34,7 +35,7 @@ from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.reasons import explain_lemmas
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_proof
-from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import with_theorem, with_units
@@ -127,16 +128,16 @@ def prove_without(
         return attempt
     if attempt.temporal is not None or not isinstance(attempt.outcome, Synthesised):
         return None
-    plan, module = attempt.checked.plan, attempt.checked.module
-    checker = ProofChecker(
-        module.path, tuple(module.roots), workspace, Checker(prover), effort=0.5, brief=True
-    )
-    checked = checker.check(replace(plan, left_out=plan.left_out.union(assumptions)))
+    proof, module = attempt.checked.proof, attempt.checked.module
+    uncited = {name: "" for formula, name in proof.scope.optional.items() if formula in assumptions}
+    source = write_proof(proof.graph, replace(proof.outline, cited_for=uncited), with_numbers=False)
+    trials = CellTrials(Checker(prover), workspace, module.path, tuple(module.roots))
+    checked = check_module(proof, source, trials, MOST_PASSES)
     if checked.interrupted:
         raise KeyboardInterrupt
-    if checked.unproved:
+    if checked.unproved or not checked.unused_assumptions.issuperset(assumptions):
         return None
-    kept = tuple((origin, f) for origin, f in attempt.assumptions if f not in checked.plan.left_out)
+    kept = tuple((origin, f) for origin, f in attempt.assumptions if f not in checked.unused_assumptions)
     outcome = replace(attempt.outcome, checked=checked)
     return replace(attempt, outcome=outcome, proof=checked.text, assumptions=kept)
 

@@ -119,7 +119,7 @@ class Workbench:
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
         self._quick: Final = FIRST_PASSES.apply(prover.options)
         self._checker: Final = Checker(prover)
-        self.trials: Final = CellTrials(self._checker, lambda text: self.read(text).snapshot, status)
+        self.trials: Final = CellTrials(self._checker, workspace, path, self.roots, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
         return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))

@@ -29,6 +29,8 @@ class LemmaProposal:
     needs: dict[Lemma | None, tuple[Lemma, ...]]
     by_action: dict[Lemma | None, tuple[tuple[Lemma | None, ...], ...]] = field(default_factory=dict)
     """What must hold before a step of each action, if the actions are to be proved separately."""
+    families: Mapping[Term, Mapping[str, Term]] = field(default_factory=dict)
+    """For each family of sets such as quorums, conjectures about it by their preferred names."""
 
     def check(self, oracle: CtiOracle) -> Consecution:
         """Check each node against its support in one instance, and return the weakest answer."""

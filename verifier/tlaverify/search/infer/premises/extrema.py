@@ -19,11 +19,14 @@ from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Bind, Binder, Bound, LetDef, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.verification_conditions import implication
+from tlaverify.search.engine.effort import Effort
 from tlaverify.search.infer.grammar.walk import walk
-from tlaverify.search.infer.premises.kept_types import unproved
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.solvers.schedule.portfolio import probing
 
+_EFFORT: Final = Effort("", 0.3)
+"""A corollary is true only if its set is finite, so many candidates fail."""
 _MAX_COROLLARIES: Final = 6
 """Each costs a query, and then becomes a premise of every step."""
 
@@ -32,7 +35,8 @@ def extremum_corollaries(problem: Problem, prover: Prover) -> tuple[Term, ...]:
     """The corollaries for the steps of the system that the prover derives from the types."""
     candidates = list(islice(dict.fromkeys(_candidates(problem)), _MAX_COROLLARIES))
     obligations = (implication(problem.system, problem.typing.formula, c) for c in candidates)
-    return tuple(c for c, o in zip(candidates, obligations, strict=True) if not unproved([o], prover))
+    options = probing(_EFFORT.apply(prover.options))
+    return tuple(c for c, o in zip(candidates, obligations, strict=True) if all(prover.proved([o], options)))
 
 
 def _candidates(problem: Problem) -> Iterator[Term]:

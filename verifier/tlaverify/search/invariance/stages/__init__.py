@@ -19,13 +19,14 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import find_trace
 from tlaverify.search.engine.turns import BudgetSpent, Cost, pause, seconds_spent
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.premises.assumptions import lacking, require_instance
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.apart import apart_from_reachable
-from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.stages.mined import (
     with_constants_from_numerals,
     with_larger_constants,
@@ -116,7 +117,7 @@ STAGES: Final = (
 
 def infer(
     problem: Problem,
-    checker: ProofChecker,
+    checker: CellTrials,
     on_stage: Callable[[str], None],
     on_status: Callable[[str], None] = lambda _: None,
     budget: float = 1.0,
@@ -135,9 +136,8 @@ def infer(
     """
     on_status("trying a proof without lemmas")
     possibly_inconsistent = require_consistent(problem, checker.prover)
-    run = InferenceRun(
-        problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared or SharedState()
-    )
+    shared = shared or SharedState(ModelGraph(problem.system, checker))
+    run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared)
     try:
         result = _run_stages(run)
     except Violated as violated:

@@ -10,19 +10,16 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import BudgetSpent, Cost, at_most, pause, without_checkpoints
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.written import lemma_of, true_definitions, written_predicates
+from tlaverify.search.engine.turns import BudgetSpent, Cost, at_most, pause
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.cells import INIT, NEXT, CellKey
+from tlaverify.search.infer.learn.written import true_definitions, written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.solved import solve_counterexample
 from tlaverify.search.infer.mining.walks import Walks, evidence, instances_at_numerals, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.invariance.certify.check import Checked
-from tlaverify.search.invariance.certify.plain import PlainProver
-from tlaverify.search.invariance.certify.plan import StepKey
-from tlaverify.search.invariance.certify.shapes import Shapes
-from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.invariance.outcome import Inference, Synthesised
+from tlaverify.search.invariance.outcome import Inference, Synthesised, check_proof, is_open
+from tlaverify.search.invariance.shapes import Shapes
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import as_consequence, with_own_predicates
 
@@ -47,7 +44,7 @@ def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:
     if (
         typing.missing
         or run.shared.learns_slowly
-        or run.plan().large_helpers
+        or run.has_large_helpers
         or (run.is_large and (is_open or not typing.name))
     ):
         found = with_own_predicates(run) if _has_own_lemmas(run) else None
@@ -96,7 +93,7 @@ def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
         return None
     own = frozenset(variables_in(problem.searched, problem.system.definitions))
     if own not in shared.domains:
-        shared.domains[own] = Shapes(whole.mine, problem, set(own), whole.prover, set(), only_domains=True)
+        shared.domains[own] = Shapes(whole.mine, problem, set(own), shared.proved, set(), only_domains=True)
     shared.domains[own].complete()
     return _Miner(run, shared.domains[own]).prove_without_new_lemmas()
 
@@ -115,8 +112,7 @@ def _shapes(run: InferenceRun) -> Shapes | None:
         shared.mine = Mine(
             walks, problem.related or (problem.searched,), written_predicates(problem), _larger(run)
         )
-    shared.prover = shared.prover or PlainProver(run.checker)
-    shapes = Shapes(shared.mine, problem, read, shared.prover, shared.unproved)
+    shapes = Shapes(shared.mine, problem, read, shared.proved, shared.unproved)
     if shared.typing is not None:
         shapes.adopt(shared.typing)
     shared.shapes.append(shapes)
@@ -135,7 +131,7 @@ class _Miner:
         self._postponed = set(shapes.unproved)
         """The types that the prover has rejected without lemmas.  They are tried only if a step fails."""
         self._selection.banned.update(self._postponed)
-        self._thoroughly = False
+        self._depth = Depth.BRIEF
 
     def prove(self) -> Synthesised | None:
         selection = self._selection
@@ -144,8 +140,7 @@ class _Miner:
                 return None
             if (implied := as_consequence(self._run)) is not None:  # other goals have had turns meanwhile
                 return implied
-            with without_checkpoints():  # or another proof may take the names of its lemmas
-                found = self._check()
+            found = self._check()
             if isinstance(found, Synthesised):
                 return found
             if not self._react(*found):
@@ -155,14 +150,13 @@ class _Miner:
     def prove_without_new_lemmas(self) -> Synthesised | None:
         goal = self._problem.searched
         self._selection.require(goal, self._selection.unused_proved(goal))
-        with without_checkpoints():
-            found = self._check()
+        found = self._check()
         return found if isinstance(found, Synthesised) else None
 
-    def _react(self, target: Term, step: StepKey) -> bool:
+    def _react(self, target: Term, step: CellKey) -> bool:
         """Change the invariant after a step for the target has failed.  Returns False if nothing helps."""
         selection = self._selection
-        if step.theorem == "consecution" and self._add_lemmas(target, step):
+        if step.column != INIT and self._add_lemmas(target, step):
             return True
         parts = list(all_conjuncts(target, self._problem.system.definitions))
         if (
@@ -170,18 +164,17 @@ class _Miner:
             and target == self._problem.searched
             and not {*parts} <= {*selection.lemmas, *selection.banned}
         ):
-            selection.require(
-                target, parts
-            )  # each part gets smaller steps, and the goal is their consequence
+            # Each part gets smaller steps, and the goal is their consequence.
+            selection.require(target, parts)
             return True
-        if not self._thoroughly:
-            self._thoroughly = True
+        if self._depth < Depth.THOROUGH:
+            self._depth = Depth.THOROUGH
             return True
         return selection.drop(target)
 
-    def _add_lemmas(self, target: Term, step: StepKey) -> bool:
+    def _add_lemmas(self, target: Term, step: CellKey) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
-        selection, action = self._selection, step.case - 1 if step.case else None
+        selection, action = self._selection, None if step.column == NEXT else step.column - 1
         if proved := selection.unused_proved(target):
             selection.require(target, proved)
             return True
@@ -196,27 +189,21 @@ class _Miner:
         solve = partial(solve_counterexample, self._problem, target=target, action=action, where=where)
         return selection.learn_from(target, action, solve)
 
-    def _check(self) -> Synthesised | tuple[Term, StepKey]:
-        """The proof of the selected invariant, or else a conjunct and its failing step."""
-        run, selection, prover, goal = self._run, self._selection, self._shapes.prover, self._problem.searched
-        lemmas = {lemma_of(formula, run.shared.number(formula)): formula for formula in selection.lemmas}
-        plan = run.plan(self._problem, LemmaProposal(tuple(lemmas), {}))
-        invariant = plan.invariant
-        names = [conjunct.name for conjunct in (invariant.goal, *invariant.lemmas)]
-        plan = self._shapes.with_steps(replace(plan, invariant=invariant.with_all_premises(names)))
-        found: Checked | StepKey | None = None
-        if lemmas and selection.is_consequence():
-            alone = plan.invariant.without_premise(invariant.goal.name)  # so that other goals can reuse them
-            found = prover.check(replace(plan, invariant=alone, implied=True), self._thoroughly)
-        if found is None or (isinstance(found, StepKey) and found.conjunct == invariant.goal.name):
-            found = prover.check(plan, self._thoroughly)
-        if isinstance(found, StepKey):
-            formulas = dict(zip(names, (goal, *lemmas.values()), strict=True))
-            return formulas.get(found.conjunct, goal), found
-        if found.unproved:  # a QED step or an auxiliary theorem, which no lemma can help
-            return goal, StepKey("initiation", invariant.goal.name)
-        checked = drop_unused_assumptions(found, run.checker)
-        return Synthesised(checked, dict(zip(lemmas, checked.plan.invariant.lemmas, strict=True)))
+    def _check(self) -> Synthesised | tuple[Term, CellKey]:
+        """The proof of the selected invariant, or else a conjunct and its failing cell."""
+        model, goal = self._run.shared.proved, self._problem.searched
+        lemmas = list(dict.fromkeys(self._selection.lemmas))
+        proof = None
+        if lemmas and self._selection.is_consequence():
+            proof = model.propose_consequence(self._problem, lemmas, Depth.BRIEF)
+        proof = proof or model.propose_predicates(self._problem, lemmas)
+        if failed := proof.find_failure(self._depth, locate=True):
+            formulas = {c.name: formula for c, formula in zip(proof.lemmas.values(), lemmas, strict=True)}
+            return formulas.get(failed.conjunct, goal), failed
+        result = check_proof(proof)
+        if is_open(result):  # a QED step or an auxiliary theorem, which no lemma can help
+            return goal, CellKey(proof.target.name, INIT)
+        return result
 
 
 def with_larger_constants(run: InferenceRun) -> None:

@@ -3,35 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.term import Term
-from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.engine.turns import Cost, pause
-from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.written import lemma_of
+from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.certify.check import MAX_OPEN_STEPS, Checked, is_cut_short
-from tlaverify.search.invariance.certify.plan import ProofPlan
-from tlaverify.search.invariance.certify.repairs import check_briefly, check_first_pass
-from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.invariance.outcome import Synthesised, is_open
+from tlaverify.search.invariance.outcome import Synthesised, try_proof
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.with_lemmas import complete
 
 
 @dataclass(frozen=True, slots=True)
 class LemmaSource:
     """``propose`` returns state predicates that may be invariants.  A false one only costs time.
 
-    effort  the share of the prover's budget for each step.  The likelier the predicates, the larger.
+    depth  how hard the prover tries each cell.  The likelier the predicates, the deeper.
     """
 
     name: str
     propose: Callable[[InferenceRun], Sequence[Term]]
-    effort: float
+    depth: Depth
 
 
 def _propose_hints(run: InferenceRun) -> Sequence[Term]:
@@ -39,7 +31,7 @@ def _propose_hints(run: InferenceRun) -> Sequence[Term]:
     return run.problem.additions.hints
 
 
-LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, effort=0.9),)
+LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, Depth.FULL),)
 
 
 def with_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
@@ -48,42 +40,25 @@ def with_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
         if predicates := source.propose(run):
             pause(Cost.PROOF)
             run.on_status(f"trying the {source.name}")
-            if found := houdini_by_prover(run, run.problem, predicates, source.effort):
+            if found := prove_with_predicates(run, run.problem, predicates, source.depth):
                 return found
     return None
 
 
-def houdini_by_prover(
-    run: InferenceRun, problem: Problem, predicates: Sequence[Term], effort: float
+def prove_with_predicates(
+    run: InferenceRun, problem: Problem, predicates: Sequence[Term], depth: Depth
 ) -> Synthesised | None:
-    """Drop the predicates whose steps fail. If only a few long queries failed, give them the full budget."""
-    attempts: list[tuple[list[Lemma], Checked]] = []
-    checker = run.checker
-
-    def failing(lemmas: list[Lemma]) -> list[Lemma]:
-        invariant = run.plan(problem, LemmaProposal(tuple(lemmas), {})).invariant
-        invariant = invariant.with_all_premises(c.name for c in invariant.conjuncts)
-        plan = ProofPlan(problem, invariant, implied=not attempts or attempts[-1][1].plan.implied)
-        if plan.implied:
-            first = check_first_pass(plan, replace(checker, effort=effort))
-            plan = replace(
-                plan, implied=all(k.conjunct != invariant.goal.name for k in first.steps(first.failed))
-            )
-        attempts.append((list(lemmas), checked := check_briefly(plan, checker, effort)))
-        names = {key.conjunct for key in checked.steps(checked.failed)}
-        lost = [x for x, c in zip(lemmas, invariant.lemmas, strict=True) if c.name in names]
-        return lemmas if checked.unproved and not 0 < len(lost) == len(names) else lost
-
-    def result(lemmas: Sequence[Lemma], checked: Checked) -> Synthesised:
-        checked = drop_unused_assumptions(checked, checker)
-        return Synthesised(checked, dict(zip(lemmas, checked.plan.invariant.lemmas, strict=True)))
-
-    if houdini((lemma_of(p, i) for i, p in enumerate(predicates)), failing):
-        return result(*attempts[-1])
-    for lemmas, checked in attempts:
-        if 0 < len(checked.unproved) <= MAX_OPEN_STEPS and all(map(is_cut_short, checked.unproved)):
-            pause(Cost.FULL_PROOF)
-            run.on_stage("proving it for constants of every size")
-            found = complete(run, result(lemmas, checker.check(checked.plan)))
-            return found if isinstance(found, Synthesised) and not is_open(found) else None
+    """Prove the goal with those of the predicates whose cells are proved."""
+    model, kept = run.shared.proved, list(dict.fromkeys(predicates))
+    while kept:
+        proof = model.propose_consequence(problem, kept, Depth.BRIEF) or model.propose_predicates(
+            problem, kept
+        )
+        failed = proof.find_failure(depth)
+        if failed is None:
+            return try_proof(proof, depth)
+        names = [conjunct.name for conjunct in proof.lemmas.values()]
+        if failed.conjunct not in names:  # fewer premises would not help the goal or the types
+            return None
+        del kept[names.index(failed.conjunct)]
     return None

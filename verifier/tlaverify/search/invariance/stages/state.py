@@ -13,8 +13,8 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.graph.facts.helpers import is_large
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.graph.facts.helpers import is_large, large_helpers
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
@@ -23,14 +23,10 @@ from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.invariance.certify.check import ProofChecker
-from tlaverify.search.invariance.certify.plain import PlainProver
-from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
-from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
+from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.shapes import Shapes
 
-_FIRST_MINED: Final = 1_000_000
-"""Above the index of any atom, so that the numbers of mined lemmas differ from those."""
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
 
@@ -40,29 +36,25 @@ class SharedState:
     """What the inferences for the goals of one system share.
 
     open_types  the type invariants that the prover did not find inductive.
-    failed      whether a proof without lemmas has failed.
     learning    the nominal seconds of the learner's first turns since it has last proved a goal.
     typing      a proved type invariant for all variables.
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
-    mine, prover, unproved  what all ``shapes`` share.
+    mine, unproved  what all ``shapes`` share.
     larger      the walks with larger constants, once a goal has needed them.
     at_numerals  the same for constants from the numerals of the module.
     """
 
-    proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
+    proved: ModelGraph
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
-    failed: bool = False
     learning: float = 0.0
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
-    prover: PlainProver | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
     at_numerals: list[Walks] | None = None
-    _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 
@@ -73,15 +65,11 @@ class SharedState:
 
     def add(self, result: Synthesised) -> None:
         """Record a complete proof."""
-        plan = result.checked.plan
-        self.proved.add(plan, result.lemmas)
-        typing = plan.problem.typing
-        if len(typing.types) == len(plan.problem.system.variables) and self.proved.find(typing.formula):
+        proof = result.checked.proof
+        self.proved.add(proof)
+        typing = proof.problem.typing
+        if len(typing.types) == len(proof.problem.system.variables) and self.proved.find(typing.formula):
             self.typing = self.typing or typing
-
-    def number(self, formula: Term) -> int:
-        """The identity of a mined lemma.  It differs from those of the atoms and of the proved conjuncts."""
-        return self._numbers.setdefault(formula, _FIRST_MINED + len(self._numbers))
 
     def space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
         """The instances, circuits and atoms for the problem's variables and types."""
@@ -133,7 +121,7 @@ class InferenceRun:
     """
 
     problem: Problem
-    checker: ProofChecker
+    checker: CellTrials
     on_stage: Callable[[str], None]
     on_status: Callable[[str], None]
     budget: float
@@ -165,10 +153,9 @@ class InferenceRun:
         """Instances of the current problem with a few states each."""
         return self.shared.space(self.problem, STRATEGIES["own-predicates"])
 
-    def plan(self, problem: Problem | None = None, graph: LemmaProposal | None = None) -> ProofPlan:
-        """Plan a proof with the graph's lemmas; by default, for the current problem without lemmas."""
-        problem = problem or self.problem
-        return ProofPlan(problem, invariant_of(problem, graph, self.shared.proved))
+    @property
+    def has_large_helpers(self) -> bool:
+        return bool(large_helpers(self.problem.system, self.problem.related or (self.problem.goal,)))
 
     @cached_property
     def variants(self) -> tuple[Problem, ...]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -12,11 +12,12 @@ from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
-from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, search_instance
 from tlaverify.search.engine.turns import Cost, pause, share_left
+from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.clauses.without_numbers import readable
@@ -29,27 +30,22 @@ from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
 from tlaverify.search.infer.premises.assumptions import false_without
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
+from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.samples.instances import Violated
-from tlaverify.search.invariance.certify.check import MAX_OPEN_STEPS, Checked, ProofChecker, is_cut_short
-from tlaverify.search.invariance.certify.open_steps import complete_proof
-from tlaverify.search.invariance.certify.plan import ProofPlan
-from tlaverify.search.invariance.certify.repairs import (
-    FailedProof,
-    check_first_pass,
-    check_with_repairs,
-    repair_invariant,
-    with_needed_types,
-    with_quick_facts,
-)
-from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.search.invariance.of_elements import of_elements
 from tlaverify.search.invariance.open_step import open_step
-from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.search.invariance.outcome import (
+    Falsified,
+    Inconclusive,
+    Inference,
+    Synthesised,
+    check_proof,
+    is_open,
+)
+from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.weaker_types import keep_needed_types, propose_weaker_types
 
-_WHOLE_STEP_EFFORT: Final = 0.2
-_FIRST_PASS_EFFORT: Final = 0.95
-_OTHER_PASSES_EFFORT: Final = 0.3
-"""The shares of the prover's budget for an invariant that has not been tested in other instances yet."""
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
 """A long search pauses after so many rounds, then after twice as many, and so on."""
@@ -148,7 +144,7 @@ def _refine(
             break
         problem = synthesis.problem
         wider = problem.typing.wider(problem.system.definitions, below=True)
-        if result.checked.loses_types and wider != problem.typing:
+        if result.checked.proof.loses_types and wider != problem.typing:
             synthesis = _synthesis(run, replace(problem, typing=wider), synthesis.strategy)
         elif not any(map(synthesis.add_instance, refuted)):
             break
@@ -169,20 +165,15 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesis
     run.partial = lambda: result
     if not isinstance(result, Synthesised) or not is_open(result) or result.checked.text in run.completed:
         return result
-    unproved = result.checked.unproved
-    if len(unproved) > MAX_OPEN_STEPS or not all(isinstance(r.verdict, Unknown) for r in unproved):
+    proof = result.checked.proof
+    if not result.checked.is_nearly_proved or not proof.graph.failures:
         return result
     run.completed.add(result.checked.text)
     pause(Cost.LONG_SEARCH)
     run.on_stage("searching for proofs of the open steps")
-    if (proofs := complete_proof(result.checked, run.checker.prover)) is None:
+    if not all(proof.prover.search_cell(proof, key) for key in proof.graph.list_open_cells()):
         return result
-    checked = run.checker.check(replace(result.checked.plan, searched=proofs))
-    return (
-        replace(result, interrupted=checked.interrupted)
-        if checked.unproved
-        else replace(result, checked=checked)
-    )
+    return replace(result, checked=check_proof(proof).checked)
 
 
 def search_and_prove(
@@ -201,27 +192,15 @@ def search_and_prove(
     families = facts_of_operators(samples, problem.typing.types)
     families |= facts_of_families(samples) if strategy.quorum_facts else {}
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
-    first_passes: dict[tuple[Lemma, ...], Checked] = {}
+    # If instances have many states, the tests in further ones take longer than the prover's other passes.
+    depth = Depth.PATIENT if all(sample.complete for sample in samples) else Depth.THOROUGH
 
     def lost_type() -> bool:
         """Whether a type needs lemmas that only a later strategy can find."""
         return not strategy.reported and problem.typing.open and len(state.types) < len(problem.typing.types)
 
-    def proved(graph: LemmaProposal) -> bool:
-        if lost_type():
-            return True
-        checked = _first_pass(_plan(run, synthesis, graph), run.checker)
-        is_close = graph.lemmas and not run.is_large and any(map(is_cut_short, checked.failed))
-        if is_close and (other := with_quick_facts(checked.plan, run.checker)) != checked.plan:
-            checked = _first_pass(other, run.checker)
-        # If instances have many states, the tests in further ones take longer than the prover's other passes.
-        if checked.unproved and not all(sample.complete for sample in samples):
-            again = replace(run.checker, effort=_OTHER_PASSES_EFFORT, brief=True).check(checked.plan)
-            if again.interrupted:
-                raise KeyboardInterrupt
-            checked = checked if again.unproved else again
-        first_passes[graph.lemmas] = checked
-        return not checked.unproved
+    def is_proved(graph: LemmaProposal) -> bool:
+        return lost_type() or not _attempt(run, synthesis, graph, depth).graph.list_open_cells()
 
     def report() -> None:
         run.on_status(
@@ -229,10 +208,10 @@ def search_and_prove(
         )
 
     def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
-        plan = _plan(run, synthesis, LemmaProposal(tuple(lemmas), {}))
-        names = {x: c.name for x, c in zip(lemmas, plan.invariant.lemmas, strict=True)}
+        proof = _propose(run, synthesis, LemmaProposal(tuple(lemmas), {}))
+        names = {lemma: conjunct.name for lemma, conjunct in proof.lemmas.items()}
         step = open_step(synthesis.last, names, problem.goal) if synthesis.last else None
-        return Inconclusive(plan.invariant.lemmas, step, spent=spent, plan=plan)
+        return Inconclusive(tuple(proof.lemmas.values()), step, spent=spent, proof=proof)
 
     run.partial = lambda: inconclusive(state.lemmas)
     pauses = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))  # for the other goals
@@ -244,7 +223,7 @@ def search_and_prove(
         elif turn:
             pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
-        graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share, is_late)
+        graph = synthesis.run(limit, (lambda _: False) if by_action else is_proved, report, share, is_late)
         if graph is not Stop.PAUSED or is_late():
             break
     if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
@@ -253,31 +232,35 @@ def search_and_prove(
         return inconclusive(state.lemmas, synthesis.budget if graph is Stop.BUDGET_SPENT else 0)
     if lost_type():
         return None
-    graph = split_by_action(synthesis.oracles, graph) if by_action else graph
-    plan = replace(_plan(run, synthesis, graph), families=families)
-    return _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas))
+    if by_action:
+        graph = replace(split_by_action(synthesis.oracles, graph), families=families)
+    return _prove(run, synthesis, graph)
 
 
-def _plan(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> ProofPlan:
-    """Plan the proof for the whole system. Of open types, it has those on which the invariant depends."""
-    typing, system, proved = synthesis.problem.typing, run.problem.system, run.shared.typing
-    problem = replace(synthesis.problem, system=system)
-    if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
-        problem = replace(problem, typing=proved)
-    elif typing.open:
-        stated = conjunction([problem.stated, *typing.frozen, *map(statement, graph.lemmas)])
-        needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
-        shown = synthesis.state.types
-        wider = typing.wider(system.definitions, below=True).types
-        types = {v: t if v in shown else wider[v] for v, t in typing.types.items() if v in needed}
-        problem = replace(problem, typing=typing.with_types(types))
-    plan = run.plan(problem, graph)
-    holds = partial(_holds, synthesis)
-    lemmas = (
-        c if c.earlier or c.defined else replace(c, formula=readable(c.formula, holds))
-        for c in plan.invariant.lemmas
+def _propose(
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, typing: Typing | None = None
+) -> InvariantProof:
+    """Begin the proof for the whole system."""
+    typing = typing or _choose_types(run, synthesis, graph)
+    problem = replace(synthesis.problem, system=run.problem.system, typing=typing)
+    return run.shared.proved.propose(
+        problem, graph, restate=lambda f: readable(f, partial(_holds, synthesis))
     )
-    return replace(plan, invariant=replace(plan.invariant, lemmas=tuple(lemmas)))
+
+
+def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Typing:
+    """Proved types if they suffice.  Of open types, only those on which the invariant depends."""
+    typing, system, proved = synthesis.problem.typing, run.problem.system, run.shared.typing
+    if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
+        return proved
+    if not typing.open:
+        return typing
+    stated = conjunction([synthesis.problem.stated, *typing.frozen, *map(statement, graph.lemmas)])
+    needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
+    shown, wider = synthesis.state.types, typing.wider(system.definitions, below=True).types
+    return typing.with_types(
+        {v: t if v in shown else wider[v] for v, t in typing.types.items() if v in needed}
+    )
 
 
 def _holds(synthesis: Synthesis, predicate: Term) -> bool:
@@ -285,61 +268,64 @@ def _holds(synthesis: Synthesis, predicate: Term) -> bool:
     return all(o.sample.always(predicate) for o in synthesis.oracles)
 
 
-def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
-    """Run the first pass; again with only the needed types, if the others fail.
-
-    A step for one action is often fifty times faster than the step for all, so the latter gets little time.
-    """
-    plan = replace(plan, optional=frozenset(plan.problem.from_model))
-    checked = check_first_pass(plan, replace(checker, effort=_WHOLE_STEP_EFFORT), split=True)
-    checker = replace(checker, effort=_FIRST_PASS_EFFORT)
-    if any(map(is_cut_short, checked.failed)):
-        checked = check_first_pass(checked.plan, checker, split=True)
-    if checked.loses_types and (needed := with_needed_types(plan)) != plan.invariant:
-        again = check_first_pass(replace(plan, invariant=needed), checker)
-        return checked if again.loses_types else again
-    return checked
+def _attempt(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth) -> InvariantProof:
+    """Prove cells until one fails; again with only the needed types, if the others fail."""
+    proof = _propose(run, synthesis, graph)
+    proof.find_failure(Depth.PATIENT)
+    if proof.loses_types and (needed := keep_needed_types(proof)):
+        smaller = _propose(run, synthesis, graph, needed)
+        smaller.find_failure(Depth.PATIENT)
+        if not smaller.loses_types:
+            proof = smaller
+    proof.find_failure(depth)
+    return proof
 
 
-def _prove(
-    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, plan: ProofPlan, first: Checked | None
-) -> Synthesised | Inconclusive | None:
-    """Check the plan with growing effort. Plan again if a related goal was proved during a pause."""
-    checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
-    run.partial = lambda: Inconclusive(invariant.lemmas, None, plan=plan)
-    plan = replace(plan, invariant=invariant)
-    why = tuple(reasons(synthesis.oracles, graph, plan.problem.goal))
-    run.on_stage("proving it for constants of every size")
-    if first is not None and first.unproved:
-        pause(Cost.PROOF)
-        if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
-            return search_and_prove(run, synthesis)
-        failed = [key.conjunct for key in first.steps(first.failed) if key.theorem == "consecution"]
-        if (whole := first.plan.invariant.with_all_premises(failed)) != first.plan.invariant:
-            again = _first_pass(replace(first.plan, invariant=whole), checker)
-            first = first if again.unproved else again
-    # Lemmas about quorums get no first pass, so no failure suggests that mining would do better.
-    may_wait = run.awaits_mining and not (synthesis.strategy.quorum_facts and graph.lemmas)
-    if first is not None and not first.unproved:
-        checked = checker.check(first.plan)
-    elif may_wait and (synthesis.strategy.reported or not graph.lemmas):
-        return None  # a failure with the full budget takes longer than mining; a later turn comes back here
-    else:  # the steps that the first pass proved stay as they are
-        pause(Cost.FULL_PROOF)
-        if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
-            return search_and_prove(run, synthesis)
-        whole_steps = {} if plan.problem.steps else {"split": False}  # a property's premises stay split
-        resumed = (
-            first.plan.with_steps(first.steps(first.unproved), optional=True, **whole_steps)
-            if first
-            else plan
-        )
-        checked = check_with_repairs(resumed, checker)
-    checked = drop_unused_assumptions(
-        repair_invariant(FailedProof(plan, checked, checker, partial(_holds, synthesis))), checker
+def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Synthesised | None:
+    """Prove an invariant that has passed the tests in other instances.  None means that mining goes first."""
+    strategy = synthesis.strategy
+    # A failure with the full budget takes longer than mining.  But mining finds no lemmas about quorums.
+    may_wait = run.awaits_mining and (not graph.lemmas or (strategy.reported and not strategy.quorum_facts))
+    if graph.by_action and may_wait:
+        return None
+    proof = (
+        _propose(run, synthesis, graph) if graph.by_action else _attempt(run, synthesis, graph, Depth.PATIENT)
     )
-    result = Synthesised(checked, dict(zip(graph.lemmas, checked.plan.invariant.lemmas, strict=True)), why)
-    if not checked.unproved:
-        return result
+    run.partial = lambda: Inconclusive(tuple(proof.lemmas.values()), None, proof=proof)
+    why = tuple(reasons(synthesis.oracles, graph, proof.problem.goal))
+    run.on_stage("proving it for constants of every size")
+    if proof.graph.list_open_cells():
+        if may_wait:
+            return None
+        pause(Cost.FULL_PROOF)
+        proof.prover.prove_cells(proof, Depth.FULL, exhaustive=True)
+    result = check_proof(proof)
+    for variant in _propose_variants(run, synthesis, graph, result):
+        variant.prover.prove_cells(variant, Depth.FULL, exhaustive=True)
+        if len(variant.graph.failures) < len(result.checked.proof.graph.failures):
+            result = check_proof(variant)
+        if not is_open(result):
+            break
+    if not result.checked.unproved:
+        return replace(result, reasons=why)
     largest = synthesis.instances.extent([o.sample for o in synthesis.oracles])
-    return replace(result, inductive=synthesis.is_inductive(graph), largest=largest)
+    return replace(result, reasons=why, inductive=synthesis.is_inductive(graph), largest=largest)
+
+
+def _propose_variants(
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, result: Synthesised
+) -> Iterator[InvariantProof]:
+    """Other forms of an invariant that is not proved."""
+    if not is_open(result):
+        return
+    proof, model = result.checked.proof, run.shared.proved
+    failed = {key.conjunct for key in proof.graph.failures}
+    if proof.types.name in failed:
+        yield from (_propose(run, synthesis, graph, typing) for typing in propose_weaker_types(model, proof))
+    if failed - {proof.types.name} and not any(
+        isinstance(r.verdict, Refuted) for r in result.checked.unproved
+    ):
+        holds, taken = partial(_holds, synthesis), proof.problem.system.module.scope.names
+        yield model.propose(
+            proof.problem, graph, restate=lambda f: of_elements(readable(f, holds), holds, taken)
+        )

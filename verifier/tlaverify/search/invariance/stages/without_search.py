@@ -5,14 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import chain
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import disjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.search.engine.effort import Effort
 from tlaverify.search.engine.turns import Cost, pause
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.cells import NEXT, CellKey, CellPlan, CellProof, join_steps
+from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import has_cti
@@ -21,34 +24,19 @@ from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import true_definitions
 from tlaverify.search.infer.premises.conditional_types import conditional_types
 from tlaverify.search.infer.premises.extrema import extremum_corollaries
-from tlaverify.search.infer.premises.kept_types import with_inductive
 from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.invariance.certify.check import Checked
-from tlaverify.search.invariance.certify.choose_facts import with_first_facts
-from tlaverify.search.invariance.certify.few_states import few_states
-from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, goal_of
-from tlaverify.search.invariance.certify.repairs import (
-    FailedProof,
-    check_briefly,
-    check_first_pass,
-    check_with_repairs,
-    weaker_types,
-)
-from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open
-from tlaverify.search.invariance.stages.sources import houdini_by_prover
+from tlaverify.search.invariance.few_states import few_states
+from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open, try_proof
+from tlaverify.search.invariance.proof import InvariantProof, ModelGraph
+from tlaverify.search.invariance.stages.sources import prove_with_predicates
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
+from tlaverify.search.invariance.weaker_types import find_unpreserved, propose_weaker_types
 
-_PLAIN_EFFORT: Final = 0.1
-"""The share of the prover's budget for a proof without lemmas.  It is small, because most of them fail."""
-_STATES_EFFORT: Final = 0.9
+_STATES_EFFORT: Final = Effort("", 0.9)
 """The steps of an enumeration are true, so they get nearly all.  Only 1 would search for counterexamples."""
-_WRITTEN_EFFORT: Final = 0.25
-"""Many predicates of a module are not inductive, and each failure uses up this share."""
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
@@ -59,20 +47,19 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
     types = problem.typing.formula
     # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
     doubted = bool(shared.open_types or shared.proved.lemmas) and run.few().has_circuit
-    if not (doubted and _has_cti(run, None)) and (
-        types not in shared.open_types or shared.proved.find(types)
-    ):
-        checked = _first_pass(run)
-        # In a large model, the shapes of the mining stage are cheaper than another failure.
-        is_worthwhile = checked.loses_types and not (run.awaits_mining and run.plan().large_helpers)
-        if is_worthwhile and (corollaries := extremum_corollaries(problem, run.checker.prover)):
-            problem = run.problem = replace(problem, typing=replace(problem.typing, corollaries=corollaries))
-            checked = _first_pass(run)
-        if not checked.unproved:
-            return Synthesised(drop_unused_assumptions(checked, run.checker))
-        if checked.loses_types:
-            shared.open_types.add(types)
-    return None
+    if (doubted and _has_cti(run, None)) or (types in shared.open_types and not shared.proved.find(types)):
+        return None
+    proof = shared.proved.propose(problem)
+    found = try_proof(proof, Depth.GLANCE)
+    # In a large model, the shapes of the mining stage are cheaper than another failure.
+    is_worthwhile = proof.loses_types and not (run.awaits_mining and run.has_large_helpers)
+    if is_worthwhile and (corollaries := extremum_corollaries(problem, run.checker.prover)):
+        run.problem = replace(problem, typing=replace(problem.typing, corollaries=corollaries))
+        proof = shared.proved.propose(run.problem)
+        found = try_proof(proof, Depth.GLANCE)
+    if proof.loses_types:
+        shared.open_types.add(types)
+    return found
 
 
 def with_fewer_types(run: InferenceRun) -> Synthesised | None:
@@ -99,63 +86,46 @@ def with_fewer_types(run: InferenceRun) -> Synthesised | None:
     return None
 
 
-def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
-    """Prove a goal whose conjuncts were lemmas in the proofs of related goals."""
-    problem, proved = run.problem, run.shared.proved
-    whole = proved.find(problem.goal)
-    parts = (
-        [whole]
-        if whole
-        else [proved.find(p) for p in all_conjuncts(problem.goal, problem.system.definitions)]
-    )
-    known = tuple(c for c in parts if c is not None)
-    if len(known) < len(parts) or problem.plain is not None or problem.steps or known[0].earlier is None:
-        return None
-    plan = run.plan()
-    invariant = replace(plan.invariant, types=proved.by_name[known[0].earlier.types], lemmas=known)
-    checked = check_first_pass(
-        replace(plan, invariant=invariant, implied=not invariant.goal.earlier), run.checker
-    )
-    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
-
-
 def as_consequence(run: InferenceRun) -> Synthesised | None:
     """Prove that the proved conjuncts imply the goal.  This needs no action, so it is the cheapest proof."""
-    problem, proved = run.problem, run.shared.proved
-    if (found := _from_earlier_proofs(run)) is not None:
-        return found
-    definitions = problem.system.definitions
-    own = set(variables_in(problem.searched, definitions))
+    if run.problem.steps:
+        return None
+    proof = _derive_from_parts(run) or _derive_from_related(run)
+    found = try_proof(proof, Depth.BRIEF) if proof else None
+    return found and replace(found, lemmas={})  # the other goals have reported them
+
+
+def _derive_from_parts(run: InferenceRun) -> InvariantProof | None:
+    """For a goal whose conjuncts were lemmas in the proofs of related goals."""
+    problem, model = run.problem, run.shared.proved
+    if whole := model.find(problem.searched):
+        return _derive(run, [whole.name])
+    parts = [model.find(part) for part in all_conjuncts(problem.searched, problem.system.definitions)]
+    return _derive(run, [part.name for part in parts if part]) if parts and all(parts) else None
+
+
+def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
+    """Use the conjuncts about the goal's variables, and only one of them if that suffices."""
+    definitions = run.problem.system.definitions
+    own = set(variables_in(run.problem.searched, definitions))
     read = {
-        name: own.intersection(variables_in(c.formula, definitions)) for name, c in proved.by_name.items()
+        name: common
+        for name, row in run.shared.proved.graph.rows.items()
+        if not row.consecution.is_consequence and (common := own & {*variables_in(row.formula, definitions)})
     }
-    known = tuple(c for c in proved.by_name.values() if read[c.name])
-    if problem.steps or len(known) == run.implied_by or own != set().union(*read.values()):
+    if len(read) == run.implied_by or own != set().union(*read.values()):
         return None
-    run.implied_by = len(known)
-    plan, checker = run.plan(), replace(run.checker, effort=_PLAIN_EFFORT)
-    key = StepKey("consecution", plan.invariant.goal.name)
-
-    def planned(conjuncts: Sequence[Conjunct]) -> ProofPlan:
-        assert conjuncts[0].earlier is not None
-        types = proved.by_name[conjuncts[0].earlier.types]
-        lemmas = tuple(c for c in conjuncts if c is not types)
-        return replace(
-            plan, invariant=replace(plan.invariant, types=types, lemmas=lemmas, corollaries=()), implied=True
-        )
-
-    def suffice(conjuncts: Sequence[Conjunct]) -> bool:
-        return (
-            not replace(checker, first_pass=True)
-            .check(with_first_facts(planned(conjuncts)), only=[key])
-            .failed
-        )
-
-    if plan.invariant.goal.earlier or not suffice(known):
+    run.implied_by = len(read)
+    if (from_all := _derive(run, list(read))) is None:
         return None
-    single = next(([c] for c in known if read[c.name] == own and suffice([c])), None)
-    checked = check_first_pass(planned(single or known), checker)
-    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
+    from_one = (_derive(run, [name]) for name in read if read[name] == own)
+    return next(filter(None, from_one), from_all)
+
+
+def _derive(run: InferenceRun, names: Sequence[str]) -> InvariantProof | None:
+    model = run.shared.proved
+    formulas = [model.graph.rows[name].formula for name in names]
+    return model.propose_consequence(model.with_proved_types(run.problem, names), formulas, Depth.GLANCE)
 
 
 def _with_own_types(run: InferenceRun) -> Synthesised | None:
@@ -167,10 +137,10 @@ def _with_own_types(run: InferenceRun) -> Synthesised | None:
     for variables in (dependencies_of(problem.system).closure(own), own, ()):
         typing = problem.typing.only(variables)
         if typing.types != problem.typing.types and typing.formula not in failed:
-            checked = _first_pass(run, replace(problem, typing=typing))
-            if not checked.unproved:
-                return Synthesised(drop_unused_assumptions(checked, run.checker))
-            if checked.is_hopeless(checked.failed):  # it would fail with fewer types, too
+            proof = run.shared.proved.propose(replace(problem, typing=typing))
+            if found := try_proof(proof, Depth.GLANCE):
+                return found
+            if not proof.loses_types:  # it would fail with fewer types, too
                 return None
             failed.add(typing.formula)
     return None
@@ -182,47 +152,25 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesis
         return None
     pause(cost)
     problem, run.given_types = replace(run.problem, typing=run.shared.typing or run.given_types), None
-    if not (checked := _check_plainly(run, problem)).unproved:
-        return Synthesised(drop_unused_assumptions(checked, run.checker))
-    if checked.loses_types:
-        pause(Cost.FALLBACK)
-    for typing in _conditional_types(run, problem) if checked.loses_types else ():
-        again = _check_plainly(run, replace(problem, typing=typing))
-        if not again.unproved or typing.types == problem.typing.types:
-            checked, run.problem = again, replace(problem, typing=typing)
-            problem = run.problem
-            break
-    plan = run.plan(problem)
-    weaker = (
-        () if checked.is_hopeless(checked.results) else weaker_types(FailedProof(plan, checked, run.checker))
-    )
-    for attempt in chain([checked], (check_briefly(replace(plan, invariant=i), run.checker) for i in weaker)):
-        if not attempt.unproved:
-            return Synthesised(drop_unused_assumptions(attempt, run.checker))
+    model = run.shared.proved
+    proof = model.propose(problem)
+    if (found := try_proof(proof, Depth.THOROUGH)) or not proof.loses_types:
+        return found
+    pause(Cost.FALLBACK)
+    for typing in _conditional_types(run, problem):
+        found = try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH)
+        if found or typing.types == problem.typing.types:  # the learners can use these types
+            run.problem = replace(problem, typing=typing)
+            return found
+    for typing in propose_weaker_types(model, proof):
+        if found := try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH):
+            return found
     return None
 
 
-def _first_pass(run: InferenceRun, problem: Problem | None = None) -> Checked:
-    """If failures are likely or slow, the proof cites all assumptions at once, so that it fails only once."""
-    plan = replace(
-        run.plan(problem),
-        optional=frozenset(() if run.shared.failed or run.is_large else run.problem.from_model),
-    )
-    checked = check_first_pass(plan, replace(run.checker, effort=_PLAIN_EFFORT))
-    run.shared.failed |= bool(checked.unproved)
-    return checked
-
-
-def _check_plainly(run: InferenceRun, problem: Problem) -> Checked:
-    checked = _first_pass(run, problem)
-    if checked.unproved and (checked.loses_types or not _has_cti(run, None, problem)):
-        return check_briefly(run.plan(problem), run.checker)
-    return checked
-
-
-def _has_cti(run: InferenceRun, target: Lemma | None, problem: Problem | None = None) -> bool | None:
+def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
     """Whether the goal or a type has a CTI in the smallest instance; None if there is no circuit."""
-    problem = problem or run.problem
+    problem = run.problem
     space = run.shared.space(problem, _STRATEGY)
     with suppress(NotExplored, *TOO_LARGE):
         if problem.typing.missing is None and (sample := space.instances(problem).smallest()):
@@ -240,8 +188,13 @@ def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
     needed = whole.only(variables_in(problem.stated, problem.system.definitions))
     for typing in (whole,) if needed.types == whole.types else (whole, needed):
         facts = [] if sample is None else list(conditional_types(typing, sample))
-        if stronger := with_inductive(replace(problem, typing=typing), facts, run.checker.prover):
-            yield stronger
+        while facts:
+            lost = find_unpreserved(run.shared.proved, problem, [typing.formula, *facts])
+            if not lost:
+                yield typing.with_frozen(tuple(facts))
+            if not lost or typing.formula in lost:
+                break
+            facts = [fact for fact in facts if fact not in lost]
 
 
 def by_enumeration(run: InferenceRun) -> Synthesised | None:
@@ -251,13 +204,21 @@ def by_enumeration(run: InferenceRun) -> Synthesised | None:
     if not (states := few_states(problem)):
         return None
     pause(Cost.PROOF)
-    goal = goal_of(problem)
-    every = Conjunct(
-        unused_name("States", (*problem.system.module.scope.names, goal.name)), disjunction([*states])
-    )
-    plan = ProofPlan(problem, Invariant(every, goal), states=states)
-    checked = check_with_repairs(plan, replace(run.checker, effort=_STATES_EFFORT))
-    return None if checked.unproved and not checked.interrupted else Synthesised(checked, states=len(states))
+    model = ModelGraph(problem.system, run.checker)  # ``small`` has a system of its own
+    every = model.name_formula(disjunction([*states]), "States")
+    proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
+    plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), helpers=Helpers.EXPANDED)
+    scope, steps = proof.scope, []
+    by_next = scope.cite(plan, (), scope.definitions([problem.system.next]), is_action=True)
+    for number, (state, successors) in enumerate(states.items(), 1):
+        case = CellProof(
+            scope.operand(successors), (scope.operand(state),), proof.outline.system.next, proof=by_next
+        )
+        steps.append(case.as_step(str(number)))
+    draft = join_steps(steps, [every.name], level=2)
+    proof.graph.plans[CellKey(every.name, NEXT)] = replace(plan, draft=draft, effort=_STATES_EFFORT)
+    found = try_proof(proof, Depth.FULL)
+    return found and replace(found, states=len(states))
 
 
 def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
@@ -287,4 +248,4 @@ def without_circuit(run: InferenceRun) -> Synthesised | None:
     if run.unsearched is None:
         return None
     pause(Cost.FALLBACK)
-    return houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT)
+    return prove_with_predicates(run, *run.unsearched, Depth.THOROUGH)

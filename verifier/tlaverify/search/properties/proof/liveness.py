@@ -180,10 +180,10 @@ class LivenessProof:
             return steps.qed(by(*cited, "PTL", unfold=[fact]))
         pending = [*map(self._text, ranking.pending)]
         first = " /\\ ".join([self._invariant, self._text(ranking.trigger), *pending])
-        named = w.invariance.definitions([ranking.trigger])
+        named = w.invariance.scope.definitions([ranking.trigger])
         cited.append(steps.add(f"{first} => {fact}", by(unfold=[*self._state_premises, fact, *named])))
         kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, *(f"({p})'" for p in pending)])
-        proof = by(w.invariance.consecution, unfold=[self._premises[0], fact])
+        proof = by(w.invariance.step_lemma, unfold=[self._premises[0], fact])
         return steps.qed(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
 
     def _remove_enabled(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
@@ -206,7 +206,7 @@ class LivenessProof:
             known += [f"[{fact}]_{w.subscript}"] if self._is_action(i) else [fact, f"{fact}'"]
         now = steps.add(" /\\ ".join(known), by(self._safety, outer.upcoming if earlier else "", "PTL"))
         name = self._premises[k - self._first + bool(self._ranking.kept)]
-        premise = steps.add(name, by(now, w.invariance.consecution))
+        premise = steps.add(name, by(now, w.invariance.step_lemma))
         follows = by(now, premise, unfold=[name, *self._unfolded_facts(earlier)])
         if not component.bounds:
             return self._for_one(steps, k, component, follows, now)

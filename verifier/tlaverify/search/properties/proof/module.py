@@ -11,9 +11,8 @@ from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
-from tlaverify.search.invariance.certify.assumption_units import added_assumption, assumption_name
-from tlaverify.search.invariance.certify.plan import ProofPlan
-from tlaverify.search.invariance.certify.proof import ProofBuilder
+from tlaverify.search.graph.assumption_units import added_assumption, assumption_name
+from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.parts import TRUE, Always, Initially
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas, Quantified, quantified_conjuncts
@@ -27,7 +26,7 @@ from tlaverify.search.properties.reduction import Reduced
 class PropertyPlan:
     """Everything that determines the proof of ``Spec => formula``.
 
-    premises   the plan of the proof that the premises of all ``parts`` always hold.
+    premises   the proof that the premises of all ``parts`` always hold.
     variables  the names of the variables that are free in the parts.
     assumed    further assumptions, which only the new theorems cite.
     origin     the name of the TLC configuration in which they hold.
@@ -37,7 +36,7 @@ class PropertyPlan:
 
     formula: Term
     parts: tuple[Reduced, ...]
-    premises: ProofPlan
+    premises: InvariantProof
     variables: tuple[str, ...]
     assumed: tuple[Term, ...] = ()
     origin: str = ""
@@ -45,20 +44,20 @@ class PropertyPlan:
     searched: Mapping[str, Draft] = field(default_factory=dict)
 
 
-def build_property_proof(plan: PropertyPlan, name: str) -> tuple[ProofModule, Mapping[str, Term]]:
-    """Return the module ``name``, and the formulas of ``plan.exact`` by the names of their theorems."""
-    builder = _Builder(plan, name)
+def build_property_proof(plan: PropertyPlan) -> tuple[ProofModule, Mapping[str, Term]]:
+    """Return the module, and the formulas of ``plan.exact`` by the names of their theorems."""
+    builder = _Builder(plan)
     return builder.module(), builder.exact
 
 
-def build_abbreviated_proof(plan: PropertyPlan, name: str) -> ProofModule:
+def build_abbreviated_proof(plan: PropertyPlan) -> ProofModule:
     """Like ``build_property_proof``, with names for repeated formulas.  No cached result fits it."""
-    return _Builder(plan, name).abbreviated()
+    return _Builder(plan).abbreviated()
 
 
 class _Builder:
-    def __init__(self, plan: PropertyPlan, name: str) -> None:
-        self._plan, self._invariance = plan, ProofBuilder(plan.premises, name)
+    def __init__(self, plan: PropertyPlan) -> None:
+        self._plan, self._invariance = plan, plan.premises
         self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables)
         self._assumed: Final = {self._w.new_name(assumption_name(f)): f for f in plan.assumed}
         self._w.assumed.extend(self._assumed)
@@ -77,11 +76,13 @@ class _Builder:
             if (formula := premises.get(unit.name)) is None:
                 units.append(unit)
             else:
-                units.append(replace(unit, statement=self._invariance.block(w.abbreviations.folded(formula))))
+                units.append(
+                    replace(unit, statement=self._invariance.scope.block(w.abbreviations.folded(formula)))
+                )
         return replace(module, units=tuple(w.abbreviations.expanded_in(units)))
 
     def module(self) -> ProofModule:
-        base = self._invariance.module()
+        base = self._invariance.write_module()
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
         counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
         finite = any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components)
@@ -113,8 +114,10 @@ class _Builder:
             statement = f"ASSUME {whole}, {whole}'\nPROVE  " + w.block(formula).replace("\n", "\n       ")
             yield ModuleUnit("THEOREM", name, statement, w.by_invariant([formula]))
         always = f"{w.operand(w.system.init)} /\\ []{w.invariant} /\\ []{w.next}"
-        safe = invariance.safe if invariance.plan.restated else ""
-        cited = by(invariance.initiation, invariance.consecution, safe, "PTL", unfold=invariance.opening)
+        safe = invariance.safe if invariance.restated else ""
+        cited = by(
+            invariance.initiation, invariance.consecution, safe, "PTL", unfold=invariance.scope.opening
+        )
         yield ModuleUnit("LEMMA", self._always, f"{specification} => {always}", cited)
         theorems = list(self._theorems())  # this finds out which fairness conditions are cited
         yield from self._fairness.units
@@ -181,20 +184,20 @@ class _Builder:
             ]
             unchanged = f"UNCHANGED {w.subscript} => UNCHANGED {w.operand(abstract.args[1])}"
             stutters = steps.add(
-                unchanged, by(unfold=invariance.definitions([system.subscript, abstract.args[1]]))
+                unchanged, by(unfold=invariance.scope.definitions([system.subscript, abstract.args[1]]))
             )
             every = " /\\ ".join(dict.fromkeys(premises))
             split = (a.action.formula for a in reduced.mapped if a.case)
             above += dict.fromkeys(call.op for call in split if isinstance(call, Apply))
             cases = steps.add(
                 f"{w.next} /\\ {every} => {formula}",
-                by(stutters, unfold=[*premises, *invariance.called(above)]),
+                by(stutters, unfold=[*premises, *invariance.scope.called(above)]),
             )
-            return [cases, invariance.consecution]
+            return [cases, invariance.step_lemma]
         if reduced.stable != TRUE:
             stable = as_operand(w.spelled(reduced.stable, bounds))
             formula = (
                 f"({w.conjunct(claim.trigger, bounds)} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
             )
         tables = [steps.add(w.line(fact), w.by_definitions([fact])) for fact in reduced.tables]
-        return [steps.add(f"{known} => {formula}", by(invariance.consecution, *tables, unfold=unfold))]
+        return [steps.add(f"{known} => {formula}", by(invariance.step_lemma, *tables, unfold=unfold))]

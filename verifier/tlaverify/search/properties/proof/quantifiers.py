@@ -99,7 +99,7 @@ class FairnessLemmas:
         if source not in self._lemmas:
             w, steps = self._w, StepList()
             quantified = next(quantified_conjuncts(w, source, "Fair"), None)
-            text, unfold = w.line(source), [*w.invariance.opening, *w.temporal(source)]
+            text, unfold = w.line(source), [*w.invariance.scope.opening, *w.temporal(source)]
             if quantified is not None:
                 text = w.new_name("AllFair")
                 self._named[source] = text, quantified

@@ -25,7 +25,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.invariance.certify.proof import ProofBuilder
+from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.parts import listed
 from tlaverify.search.properties.proof.abbreviations import Abbreviations
 
@@ -87,9 +87,9 @@ class ProofWriter:
     invariant  the state predicate that the invariance proof has established.
     """
 
-    def __init__(self, invariance: ProofBuilder, formula: Term, variables: Iterable[str] = ()) -> None:
+    def __init__(self, invariance: InvariantProof, formula: Term, variables: Iterable[str] = ()) -> None:
         self.invariance: Final = invariance
-        self.system: Final[TransitionSystem] = invariance.plan.problem.system
+        self.system: Final[TransitionSystem] = invariance.problem.system
         self.abbreviations: Final = Abbreviations()
         self.assumed: Final = [*invariance.assumed]
         module = self.system.module
@@ -98,11 +98,12 @@ class ProofWriter:
         )
         self.spelling: Final = Spelling(module.scope, (formula, self.system.specification), claims)
         whole, goal = invariance.whole, invariance.goal
-        self.invariant: Final = f"({whole} /\\ {goal})" if invariance.plan.restated else whole
+        self.invariant: Final = f"({whole} /\\ {goal})" if invariance.restated else whole
         self._names = NamesAt(self.system.module.scope)
         self._local: Final = {*variables, *self.assumed}
+        self._taken: Final = invariance.scope.taken.difference(invariance.scope.optional.values())
         self._chosen: Final[dict[str, str]] = {}
-        self.specification: Final = invariance.specification_without(self._local)
+        self.specification: Final = invariance.scope.specification_without(self._local)
         subscript = self.line(self.system.subscript)
         is_plain = subscript.isidentifier() or is_builtin(self.system.subscript, "<<>>")
         self.subscript: Final = subscript if is_plain else f"({subscript})"
@@ -116,7 +117,7 @@ class ProofWriter:
 
     def new_name(self, preferred: str) -> str:
         """A name that nothing else has; another one for each call."""
-        name = free_name(preferred, lambda n: n in self.invariance.taken or n in self._local, first=2)
+        name = free_name(preferred, lambda n: n in self._taken or n in self._local, first=2)
         self._local.add(name)
         return name
 
@@ -156,22 +157,24 @@ class ProofWriter:
         terms = list(terms)
         used = symbols_in(conjunction(terms), self.system.definitions)
         pragmas = ["ExpandENABLED"] if any(s.name == "ENABLED" for s in used) else []
-        return by(*facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.definitions(terms)))
+        return by(
+            *facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.scope.definitions(terms))
+        )
 
     def by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Like ``by_definitions``, for a step that also needs the invariant."""
         invariance = self.invariance
-        own = invariance.unfolded(invariance.plan.invariant.conjuncts)
+        own = invariance.list_definitions(invariance.graph.conjuncts)
         return self.by_definitions(terms, *facts, unfold=(*unfold, invariance.whole, *own))
 
     def temporal(self, *terms: Term) -> tuple[str, ...]:
         """The names of the temporal definitions under the terms, and of the sets that are spelt out."""
-        return (*self.invariance.called(self._temporal(terms)), *self.listed_sets(*terms))
+        return (*self.invariance.scope.called(self._temporal(terms)), *self.listed_sets(*terms))
 
     def listed_sets(self, *terms: Term) -> tuple[str, ...]:
         """The definitions of the sets of temporal quantifiers whose elements get a part each."""
         domains = (b.domain for t in self._quantifiers(terms) for b in t.bounds)
-        return self.invariance.definitions(d for d in domains if d and listed(d, self.system))
+        return self.invariance.scope.definitions(d for d in domains if d and listed(d, self.system))
 
     def has_quantifiers(self, term: Term, ignored: Iterable[Term] = ()) -> bool:
         """Whether a quantifier over a temporal formula puts the term beyond propositional temporal logic."""

@@ -1,4 +1,4 @@
-"""Search for proofs of the steps that stay open in a proof that ``verify infer`` has written."""
+"""Search for proofs of the steps that stay open in a generated proof."""
 
 from __future__ import annotations
 
@@ -9,22 +9,18 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session import prove
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.obligations.generate import proof_contexts
-from tlaverify.search.invariance.certify.check import Checked
 
+MAX_OPEN_STEPS: Final = 4
+"""A search takes seconds for each step, and more open steps than this suggest that a lemma is missing."""
 _STEP_LIMITS: Final = 8.0, 3
 _THEOREM_LIMITS: Final = 60.0, 4
 """Nominal seconds and depth for each step, and those of ``verify prove`` for the whole claim."""
 
 
-def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
-    """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt."""
-    return prove_open_steps(checked.module, [result.step for result in checked.unproved], prover)
-
-
 def prove_open_steps(
     proof_module: Snapshot, steps: Sequence[str], prover: prove.Prover
 ) -> dict[str, Draft] | None:
-    """Like ``complete_proof``, for the steps with these ids."""
+    """Proofs of the steps with these ids; None if one is not found.  Raises KeyboardInterrupt."""
     # Few runs get here, so the others do not pay for these imports.
     from tlaverify.search.proof_search.open_step import prove_step
     from tlaverify.search.proof_search.prover import BudgetedProver

@@ -7,10 +7,9 @@ annotation assistant for ESC/Java" (2001).
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
@@ -20,11 +19,8 @@ from tlaverify.search.infer.mining.selection import TRIES, Mine
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.invariance.certify.plain import PlainProver
-from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
-
-_NAME: Final = "Shapes_"
-"""The name of the conjunct in trial proofs, which are never shown."""
+from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.weaker_types import find_unpreserved
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,19 +79,18 @@ class Shapes:
         mine: Mine,
         problem: Problem,
         read: set[Symbol],
-        prover: PlainProver,
+        model: ModelGraph,
         unproved: set[Term],
         only_domains: bool = False,
     ) -> None:
         self.mine: Final = mine
-        self.prover: Final = prover
+        self._model: Final = model
         self.read: Final = read
         self.facts: list[Term] = []
         self.demoted: Final[dict[Symbol, list[Term]]] = {}
         self.unproved: Final = unproved
-        self._problem: Final = replace(problem, plain=None, steps=())
+        self._problem: Final = problem
         self._adopted: Typing | None = None
-        self._steps: dict[StepKey, StepPlan] = {}
         paths = [path for variable, path in mine.paths.roots.items() if variable in read]
         self._only_domains: Final = only_domains
         first = _domains if only_domains else _candidates
@@ -120,8 +115,10 @@ class Shapes:
             copies = self._copies_of(false, candidates)
             self._candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
             return True
-        failed = [c for c in candidates if c.formula in self.unproved] or self._unproved(candidates)
-        self.unproved.update(candidate.formula for candidate in failed)
+        facts = [candidate.formula for candidate in candidates]
+        if self.unproved.isdisjoint(facts):
+            self.unproved.update(find_unpreserved(self._model, self._problem, facts))
+        failed = [candidate for candidate in candidates if candidate.formula in self.unproved]
         # Without its shape, nothing can be proved about the parts of a value.
         lost = {part for c in failed if c.formula == c.path.shape for part in c.path.descendants()}
         candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
@@ -153,11 +150,6 @@ class Shapes:
         found = typing_of(self._problem.system, formula, "")
         return Typing({} if found is None else found.types, formula)
 
-    def with_steps(self, plan: ProofPlan) -> ProofPlan:
-        """The plan with the steps that have proved the shapes."""
-        steps = {key._replace(conjunct=plan.invariant.types.name): step for key, step in self._steps.items()}
-        return replace(plan, steps={**plan.steps, **steps})
-
     def _find_refuted(self, candidates: list[_Candidate]) -> list[_Candidate]:
         """The candidates that are false in a reachable state, or after a step from a spliced one."""
         if false := [c for c in candidates if not self.mine.is_true(c.formula)]:
@@ -177,25 +169,3 @@ class Shapes:
         lost = {roots[c.path] for c in false if c.path in roots} - {roots[c.path] for c in typed}
         dependencies = dependencies_of(self._problem.system)
         return [c for c in typed if lost & dependencies.closure([roots[c.path]])]
-
-    def _unproved(self, candidates: list[_Candidate]) -> list[_Candidate]:
-        """The candidates that fail in the first step that fails for all together."""
-        whole = Conjunct(_NAME, conjunction([c.formula for c in candidates]))
-        found = self.prover.prove_conjunct(ProofPlan(self._problem, Invariant(whole, whole)), whole)
-        if isinstance(found, ProofPlan):
-            self._steps = dict(found.steps)
-            return []
-        system = self._problem.system
-        assigned = set(system.variables)
-        if found.case:
-            assigned = dependencies_of(system).assigned[system.actions[found.case - 1].closed]
-
-        def fails_alone(candidate: _Candidate) -> bool:
-            one = Conjunct(f"{_NAME}1", candidate.formula, needs=(whole.name,))
-            plan = ProofPlan(self._problem, Invariant(one, whole))
-            return not self.prover.proves_briefly(plan, found._replace(conjunct=one.name))
-
-        likely = [c for c in candidates if assigned & {*variables_in(c.formula, system.definitions)}]
-        failed = [*filter(fails_alone, likely)] or [*filter(fails_alone, candidates)]
-        # If each is provable alone, the conjunction is too large.
-        return failed or (likely or candidates)[-1:]

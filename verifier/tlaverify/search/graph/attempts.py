@@ -1,0 +1,189 @@
+"""The ladder of attempts at a cell whose suggested plan has failed.  The cheap rungs come first."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from enum import IntEnum, auto
+from functools import cached_property
+from typing import Final
+
+from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
+from tlaverify.search.graph.builder import CellBuilder
+from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, distinct
+from tlaverify.search.graph.facts.helpers import Helpers
+from tlaverify.search.graph.facts.library_facts import triggered_facts
+from tlaverify.search.graph.scope import AT_MOST_ONE
+from tlaverify.search.infer.problem.counting import without_counting
+from tlaverify.solvers.schedule.result import HORIZONS
+
+_ACTION_FACTOR: Final = 1.5
+"""A single action gets more than a row, because it cannot be split if it fails."""
+_LONGER_FACTOR: Final = 4.75
+"""Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
+_UNTYPED: Final = Effort("", 0.1, ("untyped",))
+"""If the typed encoding gives up at once, the untyped one is quick, too."""
+_HORIZONS: Final = Effort("", 0.95, HORIZONS)
+"""These passes have small budgets, so they get nearly all."""
+MOST_PASSES: Final = Effort("", 0.3)
+"""A failure with this effort takes about one turn of a search."""
+
+
+class Depth(IntEnum):
+    """How far a cell climbs.  The likelier it is true, the more a failure may cost."""
+
+    GLANCE = auto()
+    """The first passes with the suggested citations.  No row is split."""
+    BRIEF = auto()
+    """Other citations, in tenths of a second each."""
+    PATIENT = auto()
+    """More time and more premises for the first passes."""
+    THOROUGH = auto()
+    """All passes, in about a second each."""
+    FULL = auto()
+    """The whole budget, and a search for a counterexample."""
+
+
+@dataclass(frozen=True)
+class OpenCell:
+    """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources."""
+
+    builder: CellBuilder
+    key: CellKey
+    plan: CellPlan
+    is_cut_short: bool
+
+    @cached_property
+    def quorum_facts(self) -> int:
+        """The number of theorems that the plan cites about one family of quorums."""
+        if not self.plan.quorums:
+            return 0
+        families = self.builder.scope.find_families(self.builder.list_terms(self.key, self.plan))
+        return max((len(self.builder.graph.families[family]) for family in families), default=0)
+
+    def with_all_premises(self) -> CellPlan:
+        if self.key.column == INIT or self.plan.implied:
+            return self.plan
+        return replace(self.plan, premises=distinct((*self.plan.premises, *self.builder.graph.conjuncts)))
+
+
+def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
+    # The pass for cardinalities also instantiates the equations of helpers.  Otherwise it adds nothing.
+    if builder.sizes.matter or builder.scope.large_helpers:
+        return FIRST_PASSES
+    return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
+
+
+def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
+    """A step goal is no part of the invariant, so it may assume its lemmas in both states."""
+    if cell.builder.is_step_goal(cell.key):
+        yield replace(cell.plan, primed=cell.plan.premises)
+
+
+def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
+    if not cell.is_cut_short:
+        yield replace(cell.plan, effort=_UNTYPED)
+
+
+def _bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
+    """Theorems about quorums yield new members without end, unless the encoding has a horizon."""
+    if cell.plan.quorums and cell.is_cut_short:
+        yield replace(cell.plan, effort=_HORIZONS)
+
+
+def _hide_helpers(cell: OpenCell) -> Iterator[CellPlan]:
+    """Fewer definitions help a solver that has run out of resources."""
+    if cell.is_cut_short and not cell.quorum_facts:
+        yield replace(cell.plan, helpers=Helpers.SETS_HIDDEN)
+        yield replace(cell.plan, helpers=Helpers.HIDDEN)
+    yield replace(cell.plan, helpers=Helpers.EQUATIONS)  # the plan may have begun with hidden sets
+
+
+def _cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.quorum_facts or not cell.builder.sizes.matter:
+        return
+    system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
+    if without_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
+        yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
+    for facts in (*triggered_facts(terms, system), ()):
+        yield replace(cell.plan, facts=facts)
+
+
+def _wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.is_cut_short and not cell.plan.quorums:
+        yield replace(cell.plan, effort=Effort("first", _LONGER_FACTOR, ("typed-def",)))
+
+
+def _assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
+    """Premises that suffice in small instances may not suffice in all."""
+    if not cell.quorum_facts:
+        yield cell.with_all_premises()
+
+
+def _run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:
+    yield replace(cell.plan, effort=MOST_PASSES)
+
+
+def _cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    if not cell.quorum_facts:
+        yield from (replace(cell.plan, facts=facts) for facts in cell.builder.sizes.list_others())
+
+
+def _cite_one_quorum_fact(cell: OpenCell) -> Iterator[CellPlan]:
+    """One theorem at a time, then none, and then the definitions.  A needless theorem can mislead."""
+    if not cell.quorum_facts:
+        return
+    for index in range(cell.quorum_facts + 1):
+        yield replace(cell.plan, quorum_fact=index, effort=MOST_PASSES)
+    yield replace(cell.plan, quorums=False, effort=MOST_PASSES)
+
+
+def _expand_helpers(cell: OpenCell) -> Iterator[CellPlan]:
+    yield replace(cell.plan, helpers=Helpers.EXPANDED)
+
+
+def _hide_operators(cell: OpenCell) -> Iterator[CellPlan]:
+    yield replace(cell.plan, opaque=True)
+
+
+def _run_all_passes(cell: OpenCell) -> Iterator[CellPlan]:
+    """The last attempt hides nothing, so that its counterexample is one to the whole invariant."""
+    yield replace(cell.plan, effort=ALL_PASSES)
+    yield replace(cell.with_all_premises(), helpers=Helpers.EXPANDED, effort=ALL_PASSES)
+
+
+@dataclass(frozen=True, slots=True)
+class Rung:
+    """``vary`` yields plans.  One that gives the same step as an earlier one costs nothing.
+
+    for_columns  whether a whole column tries it.  Most rungs are cheaper for the few cells that need them.
+    """
+
+    name: str
+    depth: Depth
+    vary: Callable[[OpenCell], Iterator[CellPlan]]
+    for_columns: bool = False
+
+
+LADDER: Final = (
+    Rung("next-state", Depth.GLANCE, _assume_next_state),
+    Rung("untyped", Depth.BRIEF, _encode_without_types),
+    Rung("horizons", Depth.BRIEF, _bound_instances),
+    Rung("hidden-helpers", Depth.BRIEF, _hide_helpers, for_columns=True),
+    Rung("triggered-facts", Depth.BRIEF, _cite_triggered_facts),
+    Rung("longer", Depth.PATIENT, _wait_longer),
+    Rung("all-premises", Depth.PATIENT, _assume_all_conjuncts),
+    Rung("expanded-helpers", Depth.THOROUGH, _expand_helpers),
+    Rung("most-passes", Depth.THOROUGH, _run_most_passes),
+    Rung("other-facts", Depth.THOROUGH, _cite_other_facts),
+    Rung("one-quorum-fact", Depth.THOROUGH, _cite_one_quorum_fact),
+    Rung("hidden-operators", Depth.THOROUGH, _hide_operators),
+    Rung("all-passes", Depth.FULL, _run_all_passes),
+)
+"""``python -m bench ablate`` measures the rungs by their names."""
+
+
+def climb_ladder(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
+    for rung in LADDER:
+        if rung.depth <= depth and (rung.for_columns or cell.key.conjunct != WHOLE):
+            yield from rung.vary(cell)

@@ -1,0 +1,306 @@
+"""What the steps of a proof can name: definitions, assumptions and auxiliary theorems."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
+from functools import cached_property, lru_cache
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, Draft
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    conjunction,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, called, show
+from tlaverify.models.systems.actions import above_actions
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.assumption_units import added_assumption, assumption_name, unnamed_assumption
+from tlaverify.search.graph.cells import CellPlan, distinct
+from tlaverify.search.graph.facts.finite_sets import corollaries
+from tlaverify.search.graph.facts.helpers import Helpers, defining_equation, large_helpers, unexpanded
+from tlaverify.search.graph.facts.selections import SELECT_SEQ, selection_units
+from tlaverify.search.graph.facts.sums import SUMS, SumTheorems, sum_theorems
+from tlaverify.search.graph.graph import ProofGraph
+from tlaverify.search.graph.outline import Outline, SystemText
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.problem import Problem
+
+AT_MOST_ONE: Final = "AtMostOneElement"
+_AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)
+"""Definitions that are not unfolded, because the solvers have axioms or theorems for them."""
+_IDENTIFIER: Final = re.compile(r"[A-Za-z0-9_!]*[A-Za-z][A-Za-z0-9_!]*\Z")
+
+
+class ProofScope:
+    """The scope of the proof module ``name`` for a graph.  It fills ``outline`` with the units to cite.
+
+    taken     the names that the module has, apart from those of its theorems.
+    optional  the name of each assumption from the TLC model.
+    large_helpers  the definitions that steps keep as symbols.  All invariants of a model have the same.
+    specification, opening  the text of the specification, and the definitions that hide its conjuncts.
+    """
+
+    def __init__(self, problem: Problem, graph: ProofGraph, name: str) -> None:
+        self._problem, self._graph, self._system = problem, graph, problem.system
+        system, added = problem.system, problem.additions
+        self._names: Final = NamesAt(system.module.scope)
+        self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
+        self.taken: Final = {*system.module.scope.names, *graph.rows}
+        self.large_helpers: Final = large_helpers(system, problem.related or (problem.goal,))
+        extends = distinct((added.module or system.module.name, "TLAPS", *added.extends))
+        self.outline: Final = Outline(name, extends, self._write_system())
+        self.optional: Final[dict[Term, str]] = {}
+        self._outsiders: Final = dict(self._find_outsiders())
+        self._assumed: Final = [*self._add_assumptions(), *self._add_outsiders(), *self._add_selections()]
+        predicates = self.called(_named_conjuncts(system.assumed, system))
+        self._assumed_predicates: Final = [
+            n for n in predicates if n.partition("!")[0] in system.module.exports
+        ]
+        self._specified, self.opening = self._specification()
+        self.specification: Final = self.specification_without(())
+
+    def list_assumed(self, from_model: Container[Term]) -> list[str]:
+        """The names of the facts that every step cites, and of these assumptions from the TLC model."""
+        left_out = {name for formula, name in self.optional.items() if formula not in from_model}
+        return [name for name in self._assumed if name not in left_out]
+
+    def cite(
+        self, plan: CellPlan, terms: Sequence[Term], definitions: Iterable[str], is_action: bool
+    ) -> ByProof:
+        """The proof of a step about the terms.  It expands the definitions unless the plan hides them."""
+        families = self.find_families(terms) if plan.quorums else []
+        facts = [
+            self.add_family_fact(*pair)
+            for family in families
+            for pair in self._graph.families[family].items()
+        ]
+        if plan.quorum_fact is not None:
+            facts = facts[plan.quorum_fact : plan.quorum_fact + 1]
+        facts += self.list_assumed(plan.assumptions)
+        facts += (self.add_set_fact(fact) for fact in plan.facts if fact != SUMS)
+        facts += self._pragmas
+
+        hidden = set(self.definitions(families))
+        if plan.opaque:
+            hidden.update(
+                self.called(s for s in self._system.definitions if s.arity and s.level is Level.CONSTANT)
+            )
+        expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
+        if plan.helpers in (Helpers.EQUATIONS, Helpers.SETS_HIDDEN):
+            facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
+        symbols = self.called(_list_unexpanded(self._system, self.large_helpers, plan.helpers))
+        proof = ByProof(distinct(facts), distinct(name for name in expanded if name not in symbols))
+        return self._with_sums(proof, is_action) if SUMS in plan.facts else proof
+
+    def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
+        """A proof that formulas of unchanged variables are unchanged.  Only sums need theorems for that."""
+        plans = self._graph.plans.values()
+        if all(SUMS not in plan.facts for plan in plans):
+            return ByProof(self._pragmas, distinct(definitions))
+        assumed = self.list_assumed({formula for plan in plans for formula in plan.assumptions})
+        return self._with_sums(ByProof((*assumed, *self._pragmas), distinct(definitions)), True)
+
+    def find_families(self, terms: Iterable[Term]) -> list[Term]:
+        """The graph's families of sets that the terms mention."""
+        mentioned = {t for whole in reached(terms, self._system.definitions) for t in subterms(whole)}
+        operators = {t.op for t in mentioned if isinstance(t, Apply)}
+        return [
+            family
+            for family in self._graph.families
+            if family in mentioned or (family.free and isinstance(family, Apply) and family.op in operators)
+        ]
+
+    def add_family_fact(self, preferred: str, fact: Term) -> str:
+        """Add a theorem about a family of sets, and return its name."""
+        assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, self.optional))
+        proof = ByProof(tuple(assumed), distinct((*self.definitions([fact]), *self._assumed_predicates)))
+        return self._add_theorem(preferred, self.block(fact), proof)
+
+    def add_set_fact(self, fact: str) -> str:
+        """Make a theorem of FiniteSetTheorems or one of our corollaries available, and return its name."""
+        if corollary := corollaries(self.taken).get(fact):
+            fact = self._add_theorem(fact, *corollary)
+        self.outline.libraries[fact] = ("FiniteSetTheorems",)
+        return fact
+
+    def _add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
+        name = unused_name(preferred.replace("!", ""), self.taken)
+        self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
+        return name
+
+    def _add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
+        for unit in units:
+            self.outline.above[unit.identifier] = unit
+            self.outline.libraries[unit.identifier] = libraries
+
+    def _add_assumptions(self) -> list[str]:
+        """State the added assumptions, and a lemma for each unnamed one.  Returns all names."""
+        citable, units = [], self.outline.assumptions
+        for hypothesis in (fact.hypothesis for fact in self._system.assumptions):
+            formula, origin = hypothesis.statement, self._problem.additions.assumed.get(hypothesis.name)
+            if _IDENTIFIER.match(hypothesis.name) and origin is None:
+                citable.append(hypothesis.name)
+            elif isinstance(formula, Term) and formula not in self.optional:
+                name = unused_name(assumption_name(formula), self.taken)
+                self.taken.add(name)
+                if origin is None:
+                    units[name] = unnamed_assumption(name, formula, self.block(formula), self._system.module)
+                    continue
+                units[name] = added_assumption(name, self.block(formula), origin)
+                if origin != "--assume":
+                    self.optional[formula] = name
+        return [*citable, *units]
+
+    def _add_outsiders(self) -> Iterator[str]:
+        for symbol, fact in self._outsiders.items():
+            name = called(symbol, self._names)
+            yield self._add_theorem(
+                f"{name}IsOutside", self.block(fact), ByProof(("NoSetContainsEverything",), (name,))
+            )
+
+    def _find_outsiders(self) -> Iterator[tuple[Symbol, Term]]:
+        r"""For each ``None == CHOOSE v : v \notin S``, the fact ``None \notin S`` to cite instead."""
+        for symbol in self._symbols:
+            definition = self._system.definitions.get(symbol)
+            if definition is None or symbol.arity or symbol.level is not Level.CONSTANT:
+                continue
+            body = definition.body
+            if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain:
+                continue
+            inside = negation(body.body)
+            if not is_builtin(inside, "\\in") or inside.args[0] != ref(body.bounds[0].symbol):
+                continue
+            if not inside.args[1].free and called(symbol, self._names):
+                yield symbol, instantiate(body, (ref(symbol),))
+
+    def _add_selections(self) -> list[str]:
+        general, own = selection_units(self._system, self._formulas, self.taken, self.line)
+        self._add_units((*general, *own), "Naturals", "Sequences")
+        return [unit.name for unit in own]
+
+    def _add_equation(self, helper: Symbol) -> str:
+        name = called(helper, self._names)
+        theorem = unused_name(f"{name.replace('!', '')}Definition", self.taken)
+        if theorem not in self.outline.above:
+            equation = defining_equation(self._system.definitions[helper], self.taken)
+            self._add_theorem(theorem, self.block(equation), ByProof((), (name,)))
+        return theorem
+
+    @cached_property
+    def _sums(self) -> list[SumTheorems]:
+        found = sum_theorems(self._problem, self._formulas, self.taken)
+        for theorems in found:
+            recursion = (*self.called([theorems.sum.call.op]), *self.definitions([theorems.sum.descent]))
+            self._add_units(theorems.units(self.line, recursion), theorems.library)
+        return found
+
+    def _with_sums(self, proof: ByProof, action: bool) -> ByProof:
+        """Cite the theorems about the sums that the proof unfolds, instead of their recursive definitions."""
+        sums = [
+            (t, name)
+            for t in self._sums
+            for name in self.called([t.sum.call.op])
+            if name in proof.definitions
+        ]
+        facts = (t.change if action else t.value for t, _ in sums)
+        kept = (name for name in proof.definitions if all(name != folded for _, folded in sums))
+        return ByProof((*proof.facts, *facts), (*kept, *(name for t, _ in sums for name in t.definitions)))
+
+    @cached_property
+    def _symbols(self) -> list[Symbol]:
+        return list(
+            dict.fromkeys(s for formula in self._formulas for s in _symbols_under(formula, self._system))
+        )
+
+    @cached_property
+    def _pragmas(self) -> tuple[str, ...]:
+        """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
+        stated = (s for row in self._graph.rows.values() for s in _symbols_under(row.formula, self._system))
+        enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in stated) else ()
+        composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in self._symbols) else ()
+        return enabled + composed
+
+    def _write_system(self) -> SystemText:
+        system = self._system
+        subscript = self.line(system.subscript)
+        if not is_builtin(system.subscript, "<<>>") and any(children(system.subscript)):
+            subscript = self.operand(system.subscript)
+        return SystemText(
+            init=self.operand(system.init),
+            next=self.operand(system.next),
+            step=f"[{self.line(system.next)}]_{subscript}",
+            unchanged=f"UNCHANGED {subscript}",
+            actions=tuple(self.operand(action.closed) for action in system.actions),
+            above_actions=self.called(above_actions(system.next, system.actions, system.definitions)),
+        )
+
+    def _specification(self) -> tuple[Term, tuple[str, ...]]:
+        system = self._system
+        specification = system.specification
+        fair = symbols_in(conjunction(system.fairness), system.definitions)
+        used = symbols_in(specification, system.definitions)
+        temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
+        if len(unfolded := self.called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
+            specification, unfolded = system.formula, ()
+        return specification, unfolded
+
+    def specification_without(self, names: Collection[str]) -> str:
+        """The specification as the premise of an implication.  Its bound variables avoid these names."""
+        formula = self._specified
+        text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
+        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        return text if named or is_builtin(formula, "/\\") else f"({text})"
+
+    def definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
+        """The names of the definitions that the terms use."""
+        used = dict.fromkeys(s for term in terms for s in _symbols_under(term, self._system))
+        own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
+        return self.called(s for s in own if s not in self._outsiders)
+
+    def called(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
+        return tuple(name for s in symbols if (name := called(s, self._names)))
+
+    def block(self, formula: Term) -> str:
+        return show(formula, WIDTH - 4, names=self._names)
+
+    def line(self, formula: Term) -> str:
+        return show(formula, ONE_LINE, names=self._names)
+
+    def operand(self, formula: Term) -> str:
+        """The formula in one line, in parentheses unless it applies a definition."""
+        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        return self.line(formula) if named else f"({self.line(formula)})"
+
+
+_list_unexpanded: Final = lru_cache(16)(unexpanded)
+
+
+@lru_cache(512)  # each trial proof asks for the same actions and conjuncts
+def _symbols_under(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
+    return tuple(symbols_in(term, system.definitions))
+
+
+def _named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:
+    """The definitions without parameters that are conjuncts.  ``ASSUME P`` says nothing without ``DEF P``."""
+    for formula in formulas:
+        if isinstance(formula, Apply) and not formula.args and formula.op in system.own:
+            yield formula.op
+            yield from _named_conjuncts([system.own[formula.op].body], system)
+        elif is_builtin(formula, "/\\"):
+            yield from _named_conjuncts(formula.args, system)

@@ -1,0 +1,268 @@
+"""Enter a proposed invariant into the proof graph of its model."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.term import Term
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.builder import CellBuilder
+from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, distinct
+from tlaverify.search.graph.graph import Conjunct, ProofGraph, Role
+from tlaverify.search.graph.names import name_lemma
+from tlaverify.search.graph.outline import THEOREMS
+from tlaverify.search.graph.prover import CellProver
+from tlaverify.search.graph.scope import AT_MOST_ONE
+from tlaverify.search.graph.trials import CellTrials
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.clauses.simplify import simplified
+from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.learn.written import lemma_of
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import Typing
+from tlaverify.search.infer.question import goal_of
+
+_FIRST_NUMBER: Final = 1_000_000
+"""Above the index of any atom, so that the identities of other lemmas differ from those."""
+
+
+class InvariantProof(CellBuilder):
+    """The part of a model's graph that proves ``Spec => []goal`` and the step goals.
+
+    types, target  the conjuncts for the type invariant and for ``problem.searched``.  They may be the same.
+    lemmas         the conjunct of each proposed lemma.
+    goal           the name of the user's property.
+    restated       whether ``target`` is a version of the property without cardinalities.
+    """
+
+    def __init__(self, model: ModelGraph, problem: Problem, lemmas: Mapping[Lemma, Conjunct]) -> None:
+        self.lemmas: Final = dict(lemmas)
+        self.types: Final = model.name_formula(problem.typing.formula, "Types")
+        stated = model.name_formula(problem.goal, "Property")
+        self.target: Final = model.name_formula(problem.searched, f"{stated.name}Plainly")
+        self.goal: Final = stated.name
+        self.restated: Final = stated != self.target
+        self.corollaries: Final = [model.name_formula(f, "HasExtremum") for f in problem.typing.corollaries]
+        self.step_goals: Final = [*dict.fromkeys(map(model.name_step_goal, problem.steps))]
+        roles = [(self.types, Role.TYPES), (self.target, Role.GOAL)]
+        roles += ((lemma, Role.LEMMA) for lemma in (*lemmas.values(), *self.corollaries))
+        roles += ((goal, Role.STEP_GOAL) for goal in self.step_goals)
+        graph = model.graph.extract(conjunct.name for conjunct, _ in roles)
+        self._known: Final = set(graph.rows)
+        for conjunct, role in roles:
+            graph.propose(conjunct, role)
+        super().__init__(problem, graph, model.prover.trials.path.stem)
+        self.prover: Final = model.prover
+        self.conclude(self.goal, DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated)))
+
+    def _derive_goal(self, stated: Conjunct) -> ByProof:
+        if not self.restated:
+            return ByProof((), (self.whole,))
+        if not stated.defined and stated.name not in self.graph.rows:
+            self.outline.above[stated.name] = ModuleUnit("", stated.name, self.scope.block(stated.formula))
+        used = self.scope.definitions([self.target.formula, stated.formula])
+        return ByProof(
+            (self.scope.add_set_fact(AT_MOST_ONE),),
+            distinct((self.whole, self.target.name, stated.name, *used)),
+        )
+
+    def suggest_plans(self, proposal: LemmaProposal, implied: bool) -> None:
+        """Plan the cells of the new rows.  The consecutions come first, because they fail most often."""
+        types, target, plans = self.types.name, self.target.name, self.graph.plans
+        corollaries = [corollary.name for corollary in self.corollaries]
+        new = [name for name in self.graph.rows if name not in self._known]
+        blamed = {key.conjunct for key in self.prover.blame}
+        for name in sorted(new, key=lambda name: (name != types, name not in blamed)):
+            key = CellKey(name, NEXT)
+            if name in corollaries:
+                plans[key] = CellPlan(primed=(types,), implied=True)
+            elif implied and name == target != types:
+                others = tuple(other for other in self.graph.conjuncts if other != name)
+                plans[key] = CellPlan(primed=others, implied=True, facts=self.sizes.choose_first(key))
+            elif proposal.by_action and not self.is_step_goal(key):
+                for column in range(1, self.graph.stuttering_column):
+                    self._suggest_consecution(CellKey(name, column), proposal, implied)
+            else:
+                self._suggest_consecution(key, proposal, implied)
+        for key in (CellKey(name, INIT) for name in new):
+            if key.conjunct in corollaries:
+                plans[key] = CellPlan((types,), implied=True)
+            elif not self.is_step_goal(key):
+                plans[key] = self._with_facts(key, CellPlan(), proposal)
+
+    def _suggest_consecution(self, key: CellKey, proposal: LemmaProposal, implied: bool) -> None:
+        types, target = self.types.name, self.target.name
+        own = target if self.is_step_goal(key) else key.conjunct
+        if proposal.needs:
+            needs = list(self._list_needs(own, key.column, proposal))
+        elif key.conjunct == types != target:  # other goals can use the types best if they need nothing
+            needs = []
+        else:  # a consequence adds nothing as a premise
+            needs = [name for name in self.graph.conjuncts if name != target or not implied]
+        premises = distinct((types, *needs, *(corollary.name for corollary in self.corollaries), own))
+        # A single action preserves the types so plainly that assuming it only adds quantifiers.
+        is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
+        primed = () if key.conjunct == types or is_plain else (types,)
+        self.graph.plans[key] = self._with_facts(key, CellPlan(premises, primed), proposal)
+
+    def _list_needs(self, conjunct: str, column: int, proposal: LemmaProposal) -> Iterator[str]:
+        """The premises that the proposal suggests for a cell."""
+
+        def find_name(lemma: Lemma | None) -> str:
+            return self.target.name if lemma is None else self.lemmas.get(lemma, self.types).name
+
+        for lemma, needs in proposal.needs.items():
+            if find_name(lemma) != conjunct:
+                continue
+            if column == NEXT:  # a learner always assumes the goal
+                yield from map(find_name, needs if lemma is None else (None, *needs))
+            else:
+                yield from map(find_name, proposal.by_action[lemma][column - 1])
+
+    def _with_facts(self, key: CellKey, plan: CellPlan, proposal: LemmaProposal) -> CellPlan:
+        if proposal.families and key.column != NEXT:
+            return replace(plan, quorums=True)
+        return replace(plan, facts=self.sizes.choose_first(key, plan.premises, bool(proposal.needs)))
+
+    def find_failure(self, depth: Depth, locate: bool = False) -> CellKey | None:
+        """Prove the open cells until one fails, and return that one.  Raises KeyboardInterrupt."""
+        return self.prover.prove_cells(self, depth, locate=locate)
+
+    @property
+    def loses_types(self) -> bool:
+        """Whether the consecution of the type invariant has failed."""
+        return any(key.conjunct == self.types.name and key.column != INIT for key in self.graph.failures)
+
+    @property
+    def unused_assumptions(self) -> frozenset[Term]:
+        """The assumptions from the TLC model that the module does not have."""
+        stated = {unit.name for unit in self.write_module().units}
+        return frozenset(formula for formula, name in self.scope.optional.items() if name not in stated)
+
+    @property
+    def assumed(self) -> list[str]:
+        """The names of the assumptions and facts that a further theorem of the module can cite."""
+        return self.scope.list_assumed(self.scope.optional.keys() - self.unused_assumptions)
+
+
+class ModelGraph:
+    """The graph of all that is proved about one system, and the names of all formulas that were proposed.
+
+    lemmas  the proved conjuncts that are no types or consequences, as a learner assumes them.
+    """
+
+    def __init__(self, system: TransitionSystem, trials: CellTrials) -> None:
+        self.graph: Final = ProofGraph(system)
+        self.prover: Final = CellProver(trials)
+        self.lemmas: Final[list[Lemma]] = []
+        self.statements: Final[list[Term]] = []
+        """The formulas of ``lemmas``."""
+        self._conjuncts: Final[dict[Term, Conjunct]] = {}
+        self._step_goals: Final[dict[Term, Conjunct]] = {}
+        self._numbers: Final[dict[Term, int]] = {}
+        self._taken: Final = {*system.module.scope.names, *THEOREMS}
+
+    def find(self, formula: Term) -> Conjunct | None:
+        """The proved conjunct with this formula, or with this ``statement`` of its lemma."""
+        conjunct = self._conjuncts.get(canonical(formula))
+        return conjunct if conjunct and conjunct.name in self.graph.rows else None
+
+    def with_proved_types(self, problem: Problem, names: Sequence[str]) -> Problem:
+        """The problem with the type invariant that the first of these proved rows rests on."""
+        rows = [self.graph.rows[name] for name in self.graph.reach(names[:1])]
+        types = max(rows, key=lambda row: row.role).formula
+        return replace(problem, typing=Typing(problem.typing.types, types))
+
+    def propose(
+        self,
+        problem: Problem,
+        proposal: LemmaProposal | None = None,
+        implied: bool = False,
+        restate: Callable[[Term], Term] = lambda formula: formula,
+    ) -> InvariantProof:
+        """Begin a proof of the problem's goal from its types and the proposed lemmas.
+
+        implied  whether these imply the goal, which then needs no induction of its own.
+        restate  gives a new lemma the form in which it is proved.
+        """
+        proposal = proposal or LemmaProposal((), {})
+        types = [*reached([problem.typing.formula], problem.system.definitions)]
+        lemmas = {lemma: self._name_lemma(lemma, types, restate) for lemma in proposal.lemmas}
+        proof = InvariantProof(self, problem, lemmas)
+        self.prover.prove_conjectures(proof, proposal.families)
+        proof.suggest_plans(proposal, implied)
+        return proof
+
+    def propose_predicates(
+        self, problem: Problem, predicates: Iterable[Term], implied: bool = False
+    ) -> InvariantProof:
+        """Like ``propose``, for state predicates of which each may assume all others."""
+        lemmas = (
+            lemma_of(p, self._numbers.setdefault(p, _FIRST_NUMBER + len(self._numbers))) for p in predicates
+        )
+        return self.propose(problem, LemmaProposal(tuple(lemmas), {}), implied)
+
+    def propose_consequence(
+        self, problem: Problem, predicates: Iterable[Term], depth: Depth
+    ) -> InvariantProof | None:
+        """Begin a proof in which the predicates imply the goal; None unless that implication is proved."""
+        proof = self.propose_predicates(problem, predicates, implied=True)
+        key = CellKey(proof.target.name, NEXT)
+        if key not in proof.graph.list_open_cells():
+            return proof
+        if proof.target == proof.types or self.prover.prove_cells(proof, depth, [key]):
+            return None
+        return proof
+
+    def add(self, proof: InvariantProof) -> None:
+        """Take over the rows of a proof whose module is checked."""
+        if any(plan.draft for plan in proof.graph.plans.values()):  # it may cite what only its module has
+            return
+        sources = {conjunct.name: lemma for lemma, conjunct in proof.lemmas.items()}
+        new = [name for name in proof.graph.conjuncts if name not in self.graph.rows]
+        self.graph.absorb(proof.graph, new)
+        for name in new:
+            row = self.graph.rows[name]
+            if row.role is Role.TYPES or row.consecution.is_consequence:
+                continue
+            lemma = sources.get(name) or lemma_of(row.formula, -len(self.lemmas) - 1)
+            self.lemmas.append(lemma)
+            self.statements.append(statement(lemma))
+            if not self.find(statement(lemma)):
+                self._conjuncts[canonical(statement(lemma))] = Conjunct(name, row.formula, not row.definition)
+
+    def name_formula(self, formula: Term, preferred: str) -> Conjunct:
+        """The conjunct for a state predicate.  Equal formulas share it, and a definition keeps its name."""
+        key = canonical(formula)
+        if key not in self._conjuncts:
+            own = goal_of(self.graph.system.module, formula).name
+            self._conjuncts[key] = Conjunct(own or self._take_name(preferred), formula, defined=bool(own))
+        return self._conjuncts[key]
+
+    def name_step_goal(self, action: Term) -> Conjunct:
+        if action not in self._step_goals:
+            self._step_goals[action] = Conjunct(
+                self._take_name(f"Premise{len(self._step_goals) + 1}"), action
+            )
+        return self._step_goals[action]
+
+    def _name_lemma(self, lemma: Lemma, types: Sequence[Term], restate: Callable[[Term], Term]) -> Conjunct:
+        formula = statement(lemma, self._taken)
+        if proved := self.find(formula):
+            return proved
+        # The written proof has the simplified form.
+        return self.name_formula(restate(formula), name_lemma(simplified(formula, types), self._taken))
+
+    def _take_name(self, preferred: str) -> str:
+        name = unused_name(preferred, self._taken)
+        self._taken.add(name)
+        return name
