@@ -84,7 +84,7 @@ def answer_model(
                 settings.budget,
                 flags.max_states,
                 target,
-                partial=flags.partial,
+                partial=flags.partial or (flags.write is not None and bool(question.properties)),
                 cache=caches.outcomes if caches else None,
                 resources=resources_of(prover.options.jobs, prover.options.memory),
             )

@@ -3,26 +3,43 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from textwrap import shorten
 from typing import Final
 
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.values import to_text
 from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 
+_MAX_WIDTH: Final = 200
+"""Two lines of a terminal.  ``--verbose`` shows longer values."""
 _MAX_OPEN: Final = 8
 """The number of open checks that are described.  More would push the table off the screen."""
 
 
 def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[str]:
-    """Two lines for each open check.  ``command`` gives the command line that repeats its search."""
+    """A few lines for each open check.  ``command`` gives the command line that repeats its search."""
     unsettled = [(a, a.attempt) for a in report.answers if a.attempt is not None and is_open(a)]
     for answer, attempt in unsettled[:_MAX_OPEN]:
         name = answer.check.name
         yield f"{name} is not proved: {_reason(name, attempt)}"
+        if isinstance(attempt.outcome, Inconclusive):
+            yield from _describe_progress(attempt.outcome)
         yield f"  next: {_next_step(answer, attempt, command(name))}"
     if others := [answer.check.name for answer, _ in unsettled[_MAX_OPEN:]]:
         yield f"also not proved: {', '.join(others)}; select one with --property"
+
+
+def _describe_progress(outcome: Inconclusive) -> Iterator[str]:
+    """What is proved, and the values that distinguish the counterexample to induction from the known states."""
+    if outcome.proved:
+        yield "  " + shorten(
+            f"proved so far: {', '.join(lemma.name for lemma in outcome.proved)}", _MAX_WIDTH
+        )
+    if outcome.open is not None and (values := outcome.open.apart.values):
+        state = " /\\ ".join(f"{variable.name} = {to_text(value)}" for variable, value in values.items())
+        yield "  " + shorten(f"a lemma must exclude: {state}", _MAX_WIDTH)
 
 
 def is_open(answer: CheckAnswer) -> bool:
@@ -46,7 +63,7 @@ def _reason(name: str, attempt: ProofAttempt) -> str:
     if isinstance(outcome, Inconclusive):
         why = "the budget ran out" if outcome.spent else "no inductive invariant was found"
         if (step := outcome.open) is None:
-            return why
+            return f"{why}; {outcome.obstacle}" if outcome.obstacle else why
         if not step.way.actions:
             return f"{why}; {step.action} or {step.broken or name} evaluates an undefined expression"
         broken = "it" if step.broken in ("", name) else "one of its lemmas"
@@ -55,7 +72,8 @@ def _reason(name: str, attempt: ProofAttempt) -> str:
     if checked is None and isinstance(outcome, Synthesised):
         checked = outcome.checked
     if checked is not None and checked.unproved:
-        return f"{len(checked.unproved)} of {len(checked.results)} obligations of its proof are open"
+        first = shorten(checked.statement(checked.unproved[0]) or checked.unproved[0].step, _MAX_WIDTH)
+        return f"{len(checked.unproved)} of {len(checked.results)} obligations of its proof are open, such as {first}"
     return "no proof was found"
 
 
@@ -66,6 +84,11 @@ def _next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
     if hints := [hint for refusal in attempt.refused for hint in refusal.hints]:
         return hints[0]
     retry = next(iter(suggest_retries(answer)), None)
+    if isinstance(attempt.outcome, Inconclusive) and not attempt.proved_for:
+        if attempt.outcome.open is not None:
+            retry = NAME_PREDICATE  # a lemma helps more often than a larger budget
+        elif attempt.temporal is None:
+            return f"save the proof with its open steps: {command} --write"
     # A predicate can only be chosen with the state at hand, which --verbose shows.
     if retry is None or retry.options == NAME_PREDICATE.options:
         return f"see where the search is stuck: {command} --verbose"

@@ -93,6 +93,9 @@ def lemma_lines(
 
 
 def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[str]:
+    if stuck.proved:
+        yield "proved so far:"
+        yield from (f"  {show(lemma.formula, width, 2)}" for lemma in stuck.proved[:_MAX_SHOWN])
     yield from lemma_lines((describe_lemma(lemma, problem) for lemma in stuck.lemmas[:_MAX_SHOWN]), width)
     if len(stuck.lemmas) > _MAX_SHOWN:
         yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
@@ -102,6 +105,7 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
     why = "interrupted" if stuck.interrupted else why
     if stuck.open is None:
         yield f"{why}; {name} is neither proved nor refuted"
+        yield from textwrap.wrap(stuck.obstacle, width)
         return
     count = len(stuck.lemmas)
     found = {0: f"{name} holds", 1: "this lemma holds"}.get(count, f"these {count} lemmas hold")
@@ -110,7 +114,7 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
     if not step.way.actions:
         effect = f"{step.action} or {broken} evaluates an undefined expression"
     yield from textwrap.wrap(f"{why}; {found} in this state, and {effect}:", width)
-    yield from path_lines(stuck.open.way, "state", width)
+    yield from path_lines(step.drop_idle_variables(), "state", width)
     yield ""
     yield f"the open step: Inv /\\ {step.action} => P', where Inv is the invariant so far, and P is"
     yield "  " + show(unfold_head(step.way.goal, problem.system.definitions), width, 2)

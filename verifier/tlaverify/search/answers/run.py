@@ -58,6 +58,7 @@ from tlaverify.search.engine.turns import (
     ScheduledJob,
     Scheduler,
     at_most,
+    note_progress,
     pause,
     seconds_spent,
 )
@@ -77,9 +78,13 @@ _EAGER_SECONDS: Final = 10.0
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
-"""If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
+"""If more states can decide the result, the exploration goes on until the run has taken this many nominal seconds."""
 _NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
+_PATIENCE: Final = 20.0
+"""The searches end after this many nominal seconds without a verdict.  Few verdicts come later (ADR 082)."""
+_LEAST_PROPERTY_SECONDS: Final = 6.0
+"""A temporal property begins late, so it gets this much even then."""
 _NARROWING_SHARE: Final = 0.1
 """The further share of the budget in which open invariants are tried with stronger assumptions."""
 _LATE_WEIGHT: Final = 3
@@ -258,7 +263,11 @@ class _Session:
         if options.max_states is None and options.prove:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
-            if any(self._finding(check).status is not Status.VIOLATED for check in uncovered):
+            # More states cannot settle a property that needs a proof, so the result would stay open.
+            is_futile = self._subject.system.constants and any(map(self._is_open, self._checks))
+            if not is_futile and any(
+                self._finding(check).status is not Status.VIOLATED for check in uncovered
+            ):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
             limit = paced.limit
             self._warn(paced.notes())
@@ -360,8 +369,11 @@ class _Session:
     def _solve(self, checks: Sequence[Check], first_states: int) -> None:
         """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
         checks = checks if self._options.prove else ()
-        budgets = _NAMED_BUDGET if len(self._question.properties) == 1 else 1
-        scheduler = Scheduler(budgets * self._options.budget)
+        budget = self._options.budget
+        if len(self._question.properties) == 1:
+            scheduler = Scheduler(_NAMED_BUDGET * budget)
+        else:
+            scheduler = Scheduler(budget, patience=budget * _PATIENCE)
 
         def explore() -> None:
             self._explore(first_states, _FIRST_SECONDS)
@@ -461,7 +473,10 @@ class _Session:
         def rank(seconds: float) -> float:
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
-        return ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
+        job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
+        if check.kind is CheckKind.PROPERTY:
+            return replace(job, least_seconds=self._options.budget * _LEAST_PROPERTY_SECONDS)
+        return job
 
     def _needs_explanation(self, violation: Violation) -> bool:
         """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
@@ -506,6 +521,7 @@ class _Session:
         if attempt.violation is not None and self._is_about_other_behaviours(check):
             attempt = ProofAttempt(interrupted=attempt.interrupted)
         if attempt.proved:
+            note_progress()
             assumed = [formula for _, formula in attempt.assumptions]
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
+from typing import Final
 
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.inline import as_one_proof
@@ -20,7 +22,11 @@ from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.answers.subject import Question, Subject, named_check
+from tlaverify.search.engine.turns import ScheduledJob, Scheduler
 from tlaverify.search.properties.proof.module import build_property_proof
+
+_BUDGET_SHARE: Final = 0.25
+"""Of the budget of ``verify infer``.  The strategies of ``verify prove`` have run its learner already."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +41,7 @@ class PropertyProof:
 def prove_property(
     theorem: ProofContext, path: Path, roots: Sequence[Path], prover: Prover, on_status: Callable[[str], None]
 ) -> PropertyProof | None:
-    """Search for a proof of a theorem in the file ``path``; None unless it claims a temporal property."""
+    """Search for a proof of a theorem in the file ``path``; None unless it is ``Spec => Property``."""
     assert isinstance(theorem.unit, TheoremUnit)
     end, lines = theorem.unit.node.span, theorem.module.source.text.split("\n")
     before = [*lines[: end.end_line - 1], lines[end.end_line - 1][: end.end_column - 1], "===="]
@@ -45,7 +51,7 @@ def prove_property(
         return None
     try:
         check, system = named_check(program.main, theorem.unit.id)
-        if system is None or check.kind is not CheckKind.PROPERTY:
+        if system is None or check.formula is None:
             return None
         invariants = InvariantSearch(
             question=Question(path),
@@ -56,18 +62,33 @@ def prove_property(
             proof_file=None,
             status=on_status,
         )
-        search = PropertySearch(
-            invariants, check, Finding(Status.NOT_CHECKED), prover.options.budget, on_status
-        )
-        attempt = search.by_reduction()
+        budget = prover.options.budget
+        if check.kind is CheckKind.INVARIANT:
+            search = partial(invariants.attempt, check.name, check.formula, budget, lambda: False, on_status)
+            attempt = _run_within_budget(search, budget)
+        else:
+            attempt = PropertySearch(
+                invariants, check, Finding(Status.NOT_CHECKED), budget, on_status
+            ).by_reduction()
     except DiagnosticError:
         return None
     found = attempt.temporal
-    if not attempt.proved or found is None or found.plan is None or found.checked is None:
+    if not attempt.proved:
         return PropertyProof(attempt)
-    module = build_property_proof(replace(found.plan, exact=()))[0]
+    if found is not None and found.plan is not None:
+        module = build_property_proof(replace(found.plan, exact=()))[0]
+    else:
+        module = attempt.checked.proof.write_module()
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
     return PropertyProof(attempt, numbered(as_one_proof(module)), extends)
+
+
+def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> ProofAttempt:
+    attempts: list[ProofAttempt] = []
+    scheduler = Scheduler(_BUDGET_SHARE * budget)
+    scheduler.add(ScheduledJob(lambda: attempts.append(search()), shares="lemmas"))
+    scheduler.run()
+    return next(iter(attempts), ProofAttempt())
 
 
 def _adds_names(library: str, theorem: ProofContext) -> bool:

@@ -62,6 +62,7 @@ class ScheduledJob:
     budgeted   whether the job's work counts for the budget.  If not, the job must end by itself.
     on_resume  is called in the job after each pause at a checkpoint.  It may raise an exception to end the
                job.
+    least_seconds  the nominal seconds that it gets even if the other jobs have used up the patience.
     """
 
     run: Callable[[], object]
@@ -69,6 +70,7 @@ class ScheduledJob:
     rank: Callable[[float], float] = lambda seconds: seconds
     budgeted: bool = True
     on_resume: Callable[[], None] = lambda: None
+    least_seconds: float = 1.0
 
 
 class _Coroutine(greenlet):
@@ -97,10 +99,13 @@ class _Coroutine(greenlet):
 class Scheduler:
     """Runs jobs until all have ended.  A job may add further jobs.
 
-    budget  multiplies BUDGET.
+    budget    multiplies BUDGET.
+    patience  the nominal seconds after the last ``note_progress`` at which the searches end.
     """
 
-    def __init__(self, budget: float = 1.0) -> None:
+    def __init__(self, budget: float = 1.0, patience: float = inf) -> None:
+        self._patience: Final = patience * SECOND
+        self._last_progress = 0
         self.home: Final = getcurrent()
         self._budget: Final = budget * BUDGET * SECOND
         self._jobs: Final[list[_Coroutine]] = []
@@ -137,7 +142,11 @@ class Scheduler:
 
     def _is_entitled(self, coroutine: _Coroutine) -> bool:
         """Whether the budget allows the job another turn."""
-        if not coroutine.job.budgeted or self._spent < self._budget:
+        if not coroutine.job.budgeted:
+            return True
+        if self._spent - self._last_progress > self._patience:
+            return max(coroutine.spent, self._overtime) < coroutine.job.least_seconds * SECOND
+        if self._spent < self._budget:
             return True
         return max(coroutine.spent, self._overtime) < _LEAST_SHARE * self._budget
 
@@ -195,6 +204,9 @@ class Scheduler:
             if coroutine.spent >= coroutine.deadline:
                 raise BudgetSpent
 
+    def note_progress(self) -> None:
+        self._last_progress, self._overtime = self._spent + METER.spent - self._turn_began, 0
+
     def share_left(self) -> float:
         return max(0.0, 1 - (self._spent + METER.spent - self._turn_began) / self._budget)
 
@@ -240,6 +252,12 @@ def without_checkpoints() -> Iterator[None]:
         yield
     finally:
         coroutine.atomic = before
+
+
+def note_progress() -> None:
+    """Tell the scheduler that an answer has come, or is near."""
+    if isinstance(coroutine := getcurrent(), _Coroutine):
+        coroutine.scheduler.note_progress()
 
 
 def share_left() -> float:

@@ -13,6 +13,7 @@ from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, distinct
 from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.graph.facts.library_facts import triggered_facts
+from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
 from tlaverify.search.infer.problem.counting import without_counting
 from tlaverify.solvers.schedule.result import HORIZONS
@@ -78,6 +79,15 @@ def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
     """A step goal is no part of the invariant, so it may assume its lemmas in both states."""
     if cell.builder.is_step_goal(cell.key):
         yield replace(cell.plan, primed=cell.plan.premises)
+
+
+def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    """A cell begins with these facts if its conjuncts use such operators.  But the action may need them, too."""
+    facts, system = cell.plan.facts, cell.builder.problem.system
+    if OPERATORS in facts:
+        yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
+    elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
+        yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
 def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
@@ -167,6 +177,7 @@ class Rung:
 
 LADDER: Final = (
     Rung("next-state", Depth.GLANCE, _assume_next_state),
+    Rung("operator-facts", Depth.GLANCE, _toggle_operator_facts),
     Rung("untyped", Depth.BRIEF, _encode_without_types),
     Rung("horizons", Depth.BRIEF, _bound_instances),
     Rung("hidden-helpers", Depth.BRIEF, _hide_helpers, for_columns=True),

@@ -12,6 +12,7 @@ from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.systems.actions import is_about_one_action
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, distinct, join_steps
 from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, StepLemma
 from tlaverify.search.graph.scope import AT_MOST_ONE, ProofScope
 from tlaverify.search.graph.sizes import SizeFacts
@@ -30,10 +31,10 @@ class CellBuilder:
     safe                     the name of the last theorem.
     """
 
-    def __init__(self, problem: Problem, graph: ProofGraph, name: str) -> None:
+    def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
         self.problem: Final = problem
         self.graph: Final = graph
-        self.scope: Final = ProofScope(problem, graph, name)
+        self.scope: Final = ProofScope(problem, graph, name, operators)
         self.outline: Final = self.scope.outline
         names = [unused_name(preferred, self.scope.taken) for preferred in THEOREMS]
         self.whole, self.initiation, self.consecution, self.step_lemma, self.safe = names

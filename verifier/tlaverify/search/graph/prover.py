@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from typing import Final
 
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
@@ -23,6 +23,7 @@ from tlaverify.search.graph.cells import NEXT, CellFailure, CellKey, CellPlan, C
 from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.graph.minimise import find_needed_assumptions
 from tlaverify.search.graph.open_steps import prove_open_steps
+from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.sizes import mentions_sizes
 from tlaverify.search.graph.trials import CellTrials, is_cut_short, list_obligations, reason_of
 from tlaverify.search.graph.writer import write_fact, write_trial
@@ -54,6 +55,10 @@ class CellProver:
     helpers: Helpers = Helpers.EQUATIONS
     has_slow_rows: bool = False
     _facts: dict[ModuleUnit, bool] = field(default_factory=dict)
+
+    @cached_property
+    def operators(self) -> OperatorTheorems:
+        return OperatorTheorems(self.trials)
 
     def prove_cells(
         self,

@@ -34,10 +34,12 @@ from tlaverify.search.graph.assumption_units import added_assumption, assumption
 from tlaverify.search.graph.cells import CellPlan, distinct
 from tlaverify.search.graph.facts.finite_sets import corollaries
 from tlaverify.search.graph.facts.helpers import Helpers, defining_equation, large_helpers, unexpanded
+from tlaverify.search.graph.facts.operators import OPERATORS
 from tlaverify.search.graph.facts.selections import SELECT_SEQ, selection_units
-from tlaverify.search.graph.facts.sums import SUMS, SumTheorems, sum_theorems
 from tlaverify.search.graph.graph import ProofGraph
+from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.outline import Outline, SystemText
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
 
@@ -56,7 +58,8 @@ class ProofScope:
     specification, opening  the text of the specification, and the definitions that hide its conjuncts.
     """
 
-    def __init__(self, problem: Problem, graph: ProofGraph, name: str) -> None:
+    def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
+        self._operators = operators
         self._problem, self._graph, self._system = problem, graph, problem.system
         system, added = problem.system, problem.additions
         self._names: Final = NamesAt(system.module.scope)
@@ -93,7 +96,7 @@ class ProofScope:
         if plan.quorum_fact is not None:
             facts = facts[plan.quorum_fact : plan.quorum_fact + 1]
         facts += self.list_assumed(plan.assumptions)
-        facts += (self.add_set_fact(fact) for fact in plan.facts if fact != SUMS)
+        facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
         facts += self._pragmas
 
         hidden = set(self.definitions(families))
@@ -106,15 +109,20 @@ class ProofScope:
             facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
         symbols = self.called(_list_unexpanded(self._system, self.large_helpers, plan.helpers))
         proof = ByProof(distinct(facts), distinct(name for name in expanded if name not in symbols))
-        return self._with_sums(proof, is_action) if SUMS in plan.facts else proof
+        return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
     def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
-        """A proof that formulas of unchanged variables are unchanged.  Only sums need theorems for that."""
+        """A proof that formulas of unchanged variables are unchanged.  Only folds need theorems for that."""
         plans = self._graph.plans.values()
-        if all(SUMS not in plan.facts for plan in plans):
+        folding = [
+            row.formula for row in self._graph.rows.values() if find_folds([row.formula], self._system)
+        ]
+        if not folding or all(OPERATORS not in plan.facts for plan in plans):
             return ByProof(self._pragmas, distinct(definitions))
         assumed = self.list_assumed({formula for plan in plans for formula in plan.assumptions})
-        return self._with_sums(ByProof((*assumed, *self._pragmas), distinct(definitions)), True)
+        return self._cite_operator_facts(
+            ByProof((*assumed, *self._pragmas), distinct(definitions)), folding, is_action=True
+        )
 
     def find_families(self, terms: Iterable[Term]) -> list[Term]:
         """The graph's families of sets that the terms mention."""
@@ -202,25 +210,22 @@ class ProofScope:
             self._add_theorem(theorem, self.block(equation), ByProof((), (name,)))
         return theorem
 
-    @cached_property
-    def _sums(self) -> list[SumTheorems]:
-        found = sum_theorems(self._problem, self._formulas, self.taken)
-        for theorems in found:
-            recursion = (*self.called([theorems.sum.call.op]), *self.definitions([theorems.sum.descent]))
-            self._add_units(theorems.units(self.line, recursion), theorems.library)
-        return found
-
-    def _with_sums(self, proof: ByProof, action: bool) -> ByProof:
-        """Cite the theorems about the sums that the proof unfolds, instead of their recursive definitions."""
-        sums = [
-            (t, name)
-            for t in self._sums
-            for name in self.called([t.sum.call.op])
-            if name in proof.definitions
-        ]
-        facts = (t.change if action else t.value for t, _ in sums)
-        kept = (name for name in proof.definitions if all(name != folded for _, folded in sums))
-        return ByProof((*proof.facts, *facts), (*kept, *(name for t, _ in sums for name in t.definitions)))
+    def _cite_operator_facts(self, proof: ByProof, terms: Sequence[Term], is_action: bool) -> ByProof:
+        """Cite the theorems about the terms' operators.  One stays folded if all its uses have theorems."""
+        by_site = self._operators.find(self._problem, terms)
+        found = list(filter(None, by_site.values()))
+        for facts in found:
+            self._add_units(facts.units, *facts.extends)
+        needed = {
+            site.term.op for site, facts in by_site.items() if not facts and isinstance(site.term, Apply)
+        }
+        folded = self.called(facts.folded for facts in found if facts.folded and facts.folded not in needed)
+        hidden = (*folded, *self.called(self._outsiders))
+        theorems = (facts.change if is_action else facts.value for facts in found)
+        definitions = (*proof.definitions, *(name for facts in found for name in facts.definitions))
+        return ByProof(
+            distinct((*proof.facts, *theorems)), distinct(n for n in definitions if n not in hidden)
+        )
 
     @cached_property
     def _symbols(self) -> list[Symbol]:

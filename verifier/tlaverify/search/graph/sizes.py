@@ -1,4 +1,4 @@
-"""Choose the theorems about finite sets and sums that a cell cites."""
+"""Choose the theorems about finite sets and operators that a cell cites."""
 
 from __future__ import annotations
 
@@ -12,9 +12,8 @@ from tlaverify.kernel.term import Num, Term, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import INIT, CellKey
 from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS, OTHER_FACTS
-from tlaverify.search.graph.facts.sums import SUMS
+from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.infer.problem.counting import counted_sets, counts_state
-from tlaverify.search.infer.problem.sums import sums_in
 
 
 class SizeFacts:
@@ -27,7 +26,7 @@ class SizeFacts:
         self._system: Final = system
         definitions = system.definitions
         self._counting: Final = {name for name, f in formulas.items() if counts_state(f, definitions)}
-        self._adding: Final = {name for name, f in formulas.items() if sums_in([f], definitions)}
+        self._with_operators: Final = {name for name, f in formulas.items() if find_uses(f, system)}
         equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
         self._assumes_two: Final = any(Num(2) in t.args and mentions_sizes(t, system) for t in equations)
         sizes = (formula for formula in system.assumed if any(counted_sets(formula, definitions)))
@@ -40,30 +39,24 @@ class SizeFacts:
     ) -> tuple[str, ...]:
         """The facts to begin with.  Unless the premises ``are_selected``, most of them are unused."""
         names = {key.conjunct}
-        if are_selected or self._adding:
+        if are_selected or self._with_operators:
             names.update(premises)
         facts: list[str] = []
-        if names & self._counting:
+        if names & self._counting - self._with_operators:
             facts += FIRST_FACTS
         if self._assumes_two and key.column != INIT:
             facts.append("TwoElements")
-        if names & self._adding:
-            facts.append(SUMS)
+        if names & self._with_operators:
+            facts.append(OPERATORS)
         return tuple(facts)
 
     def list_others(self) -> tuple[tuple[str, ...], ...]:
         """The groups of facts that a failed cell tries in turn."""
-        if not self.matter:
-            return ()
-        system = self._system
-        adds = self._adding or sums_in([system.init, system.next], system.definitions)
-        if adds and not any(counted_sets(system.next, system.definitions)):
-            return (SUMS,), ()
-        return OTHER_FACTS
+        return OTHER_FACTS if self.matter else ()
 
 
 @lru_cache(512)  # each proposal asks for the same actions and assumptions
 def mentions_sizes(term: Term, system: TransitionSystem) -> bool:
-    """Whether the term mentions cardinalities, finiteness or sums."""
+    """Whether the term mentions cardinalities, finiteness or an operator whose facts may need a finite set."""
     names = {symbol.name for symbol in symbols_in(term, system.definitions)}
-    return not names.isdisjoint(("Cardinality", "IsFiniteSet")) or bool(sums_in([term], system.definitions))
+    return not names.isdisjoint(("Cardinality", "IsFiniteSet")) or bool(find_uses(term, system))

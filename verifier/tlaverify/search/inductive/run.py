@@ -206,7 +206,9 @@ class _Run:
         self._graph, self._cell_prover = ProofGraph(self._system), CellProver(self._trials)
         for conjunct in candidate.conjuncts:
             self._graph.propose(conjunct, Role.GOAL)
-        self._builder = CellBuilder(self._problem, self._graph, self._trials.path.stem)
+        self._builder = CellBuilder(
+            self._problem, self._graph, self._trials.path.stem, self._cell_prover.operators
+        )
         counterexamples = CounterexampleSearch(
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )

@@ -109,6 +109,8 @@ class Inconclusive:
     interrupted  whether Ctrl-C ended the search.
     spent        the budget if it was used up; else 0.
     proof        a proof with these lemmas, some of whose steps are false.
+    proved       the proved invariants that share a variable with the goal.
+    obstacle     without an open step: where the proof fails, as a clause about the goal.
     """
 
     lemmas: tuple[Conjunct, ...]
@@ -116,6 +118,8 @@ class Inconclusive:
     interrupted: bool = False
     spent: float = 0.0
     proof: InvariantProof | None = None
+    proved: tuple[Conjunct, ...] = ()
+    obstacle: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,16 +51,15 @@ class InvariantProof(CellBuilder):
         self.target: Final = model.name_formula(problem.searched, f"{stated.name}Plainly")
         self.goal: Final = stated.name
         self.restated: Final = stated != self.target
-        self.corollaries: Final = [model.name_formula(f, "HasExtremum") for f in problem.typing.corollaries]
         self.step_goals: Final = [*dict.fromkeys(map(model.name_step_goal, problem.steps))]
         roles = [(self.types, Role.TYPES), (self.target, Role.GOAL)]
-        roles += ((lemma, Role.LEMMA) for lemma in (*lemmas.values(), *self.corollaries))
+        roles += ((lemma, Role.LEMMA) for lemma in lemmas.values())
         roles += ((goal, Role.STEP_GOAL) for goal in self.step_goals)
         graph = model.graph.extract(conjunct.name for conjunct, _ in roles)
         self._known: Final = set(graph.rows)
         for conjunct, role in roles:
             graph.propose(conjunct, role)
-        super().__init__(problem, graph, model.prover.trials.path.stem)
+        super().__init__(problem, graph, model.prover.trials.path.stem, model.prover.operators)
         self.prover: Final = model.prover
         self.conclude(self.goal, DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated)))
 
@@ -78,14 +77,11 @@ class InvariantProof(CellBuilder):
     def suggest_plans(self, proposal: LemmaProposal, implied: bool) -> None:
         """Plan the cells of the new rows.  The consecutions come first, because they fail most often."""
         types, target, plans = self.types.name, self.target.name, self.graph.plans
-        corollaries = [corollary.name for corollary in self.corollaries]
         new = [name for name in self.graph.rows if name not in self._known]
         blamed = {key.conjunct for key in self.prover.blame}
         for name in sorted(new, key=lambda name: (name != types, name not in blamed)):
             key = CellKey(name, NEXT)
-            if name in corollaries:
-                plans[key] = CellPlan(primed=(types,), implied=True)
-            elif implied and name == target != types:
+            if implied and name == target != types:
                 others = tuple(other for other in self.graph.conjuncts if other != name)
                 plans[key] = CellPlan(primed=others, implied=True, facts=self.sizes.choose_first(key))
             elif proposal.by_action and not self.is_step_goal(key):
@@ -94,9 +90,7 @@ class InvariantProof(CellBuilder):
             else:
                 self._suggest_consecution(key, proposal, implied)
         for key in (CellKey(name, INIT) for name in new):
-            if key.conjunct in corollaries:
-                plans[key] = CellPlan((types,), implied=True)
-            elif not self.is_step_goal(key):
+            if not self.is_step_goal(key):
                 plans[key] = self._with_facts(key, CellPlan(), proposal)
 
     def _suggest_consecution(self, key: CellKey, proposal: LemmaProposal, implied: bool) -> None:
@@ -108,7 +102,7 @@ class InvariantProof(CellBuilder):
             needs = []
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
-        premises = distinct((types, *needs, *(corollary.name for corollary in self.corollaries), own))
+        premises = distinct((types, *needs, own))
         # A single action preserves the types so plainly that assuming it only adds quantifiers.
         is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
         primed = () if key.conjunct == types or is_plain else (types,)

@@ -38,7 +38,7 @@ def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term])
     parts = {fact: model.name_formula(fact, "Types") for fact in facts}
     for conjunct in (types, *parts.values()):
         graph.propose(conjunct, Role.TYPES)
-    builder = CellBuilder(problem, graph, model.prover.trials.path.stem)
+    builder = CellBuilder(problem, graph, model.prover.trials.path.stem, model.prover.operators)
     premises = () if failed.column == INIT else (types.name,)
     plan = CellPlan(premises, assumptions=frozenset(problem.from_model), helpers=model.prover.helpers)
     likely = list(facts)

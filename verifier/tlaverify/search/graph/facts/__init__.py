@@ -1,1 +1,1 @@
-"""The auxiliary theorems that cells cite: about finite sets, sums, SelectSeq and large helpers."""
+"""The auxiliary theorems that cells cite: about finite sets, folds, choices, SelectSeq and large helpers."""

@@ -225,12 +225,18 @@ class _Laws:
             "LAW": self._state_law(whole, start),
             "LAW_OF_REST": f"{names['Law']}({names['q']})",
             "REMOVAL": self._state_removal(whole, writer.refer("i"), start),
+            "REMOVAL_OF_CHOSEN": self._state_removal(whole, element, start),
+            "VALUE_LAW": replace(self, other_end=None)._state_law(whole, start),
+            "APPENDED": self._state_addition(whole, element, start),
+            "APPENDED_TO_TAIL": self._state_addition(
+                builtin("Tail", whole), element, fold.take_step(builtin("Head", whole), start)
+            ),
             "ADDITION": self._state_addition(fold.range, element, self._own_start),
             "CLOSED": _for_each(
                 self.elements,
                 lambda e: _for_each(self.result, lambda v: _state_in(fold.take_step(e, v), self.result)),
             ),
-            **dict.fromkeys(("START", "NEW_START", "EVERY_START"), ""),
+            **dict.fromkeys(("START", "OWN_START", "NEW_START", "EVERY_START"), ""),
         }
         if fold.accumulator is not None:
             given.append(_state_in(self._own_start, self.result))
@@ -243,6 +249,7 @@ class _Laws:
             words["LAW_OF_REST"] = (
                 f"{names['Law']}({writer.print(fold.take_step(element, start))}, {names['q']})"
             )
+            words["OWN_START"] = f"{writer.print(self._own_start)},"
             words["STEP_DEFINITIONS"] = ""  # the law holds for any step
         template, rules = (
             "fold_from_last" if fold.from_last else "fold_from_head",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator
 from functools import lru_cache
+from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -25,7 +26,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.graph.facts.folds import guess_fold_facts
-from tlaverify.search.graph.facts.sums2 import write_sum_facts
+from tlaverify.search.graph.facts.sums import write_sum_facts
 from tlaverify.search.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.search.infer.grammar.choices import Choice, choose_extremum, find_choices
 from tlaverify.search.infer.grammar.equations import cardinality_of, is_known_finite
@@ -33,6 +34,9 @@ from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import FoldCall, find_folds
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.sites import Site, find_sites
+
+OPERATORS: Final = "operators"
+"""Among the facts of a cell, stands for the theorems about the operators in its formulas."""
 
 Use = FoldCall | Choice | Bind
 """What a site is: a fold, a choice, or the size of this set comprehension."""
@@ -110,13 +114,13 @@ def _guess_choice_facts(
     }
     # Nothing would say that a folded operator of the state keeps its value in a step.
     folded = operator if operator is not None and operator.level is Level.CONSTANT else None
-    for given, bounded in _list_bounds(writer, choice, measure, least):
+    for given, limit, bounded in _list_bounds(writer, choice, measure, least):
         claim = choice.accepts(choice.site.term)
         yield writer.write(
             "choice",
             [*given, choice.has_candidate],
             claim,
-            words | {"BOUNDED": bounded},
+            words | {"LIMIT": limit, "BOUNDED": bounded},
             rules={},
             folded=folded,
         )
@@ -124,26 +128,21 @@ def _guess_choice_facts(
 
 def _list_bounds(
     writer: FactWriter, choice: Choice, measure: Lambda, least: bool
-) -> Iterator[tuple[list[Term], Term]]:
-    """Reasons why the extremum of the set T exists, each after the hypotheses from which it may follow."""
+) -> Iterator[tuple[list[Term], Term, Term]]:
+    """Reasons why the extremum of the set T exists, each after its hypotheses and the value of its limit n."""
     candidates, element = writer.refer("T"), fresh("e")
     each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
     types = writer.list_hypotheses([choice.site.term])
     if least:
-        yield types, forall(each, builtin("\\in", number, builtin("Nat")))
+        yield types, Num(0), forall(each, builtin("\\in", number, builtin("Nat")))
     else:
         for upper in choice.list_limits(writer.problem.system.definitions, types):
-            yield (
-                types,
-                conjunction(
-                    [builtin("\\in", upper, builtin("Int")), forall(each, builtin("<=", number, upper))]
-                ),
-            )
+            yield types, upper, forall(each, builtin("<=", number, writer.refer("n")))
     if cardinality_of(writer.problem.system) is None:
         return
     is_finite = Apply(IS_FINITE, (candidates,))
-    yield writer.list_hypotheses([choice.site.term], finite=True), is_finite
-    yield [*types, Apply(IS_FINITE, (choice.source,))], is_finite
+    yield writer.list_hypotheses([choice.site.term], finite=True), Num(0), is_finite
+    yield [*types, Apply(IS_FINITE, (choice.source,))], Num(0), is_finite
 
 
 def _write_count_facts(writer: FactWriter, counted: Bind) -> OperatorFacts:

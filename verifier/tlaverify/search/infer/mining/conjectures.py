@@ -19,7 +19,18 @@ from tlaverify.kernel.binders import exists, forall
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
-from tlaverify.kernel.term import Apply, Num, Str, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    negation,
+    ref,
+)
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.choices import find_choices
@@ -68,13 +79,14 @@ class Conjectures:
         return [law for scope in self._scopes for law in scope.list_laws()]
 
     @cached_property
-    def all(self) -> list[Term]:
+    def variables(self) -> dict[Term, set[Symbol]]:
+        """All conjectures, each with the variables that it reads."""
         choices = find_choices((*self._goals, self._system.next), self._system)
         found = [*self.laws, *(choice.site.close(choice.has_candidate) for choice in choices)]
         found += (formula for scope in self._scopes for formula in scope.list_unguarded())
         found += (formula for goal in self._goals for formula in self._widen_labels(goal))
         found += (formula for scope in self._scopes for formula in scope.list_guarded())
-        return list(dict.fromkeys(found))
+        return {formula: set(variables_in(formula, self._system.definitions)) for formula in found}
 
     def _widen_labels(self, goal: Term) -> Iterator[Term]:
         """What the goal says about one label often holds at the labels before it, too."""
@@ -127,6 +139,7 @@ class _ScopeConjectures:
 
     def list_laws(self) -> Iterator[Term]:
         table = self._table
+        yield from (close(table.scope, equation) for equation in self._find_concatenations())
         numbers = list(filter(table.is_total, self._numbers))
         if not all(map(table.is_constant, numbers)):
             counts = [count for count in table.list_counts() if table.is_total(count)]
@@ -137,7 +150,6 @@ class _ScopeConjectures:
                 used = [term for term, _ in sides]
                 if table.is_own(*used) and any(t in numbers and not table.is_constant(t) for t in used):
                     yield close(table.scope, write_equation(sides))
-        yield from (close(table.scope, equation) for equation in self._find_concatenations())
 
     def list_unguarded(self) -> Iterator[Term]:
         table = self._table

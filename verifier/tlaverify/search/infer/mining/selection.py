@@ -8,11 +8,12 @@ from itertools import cycle, islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import checkpoint
+from tlaverify.kernel.meter import Operation, charge, checkpoint
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.search.engine.turns import seconds_spent
 from tlaverify.search.infer.mining.clauses import ClauseMiner
-from tlaverify.search.infer.mining.counters import counter_equations, sums_of_counters
+from tlaverify.search.infer.mining.conjectures import Conjectures
+from tlaverify.search.infer.mining.counters import sums_of_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.splicing import Spliced, Splicer
@@ -33,6 +34,8 @@ _GROUP: Final = 20
 """The number of counterexamples against which candidates are compared."""
 _MAX_TRIALS: Final = 5
 """The lemmas that are tried in a row against the counterexamples of one action."""
+_NODES_PER_CONJECTURE: Final = 10
+"""The average cost of compiling a conjecture and testing it in a few states."""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good."""
 
@@ -71,8 +74,25 @@ class Mine:
         ]
 
     @cached_property
-    def equations(self) -> list[Term]:
-        return list(filter(self.is_true, counter_equations(self.paths, self.evidence)))
+    def conjectures(self) -> Conjectures:
+        return Conjectures(self.paths, self.evidence, self._goals)
+
+    def find_conjectures(
+        self, states: Sequence[Spliced], variables: set[Symbol], banned: set[Term]
+    ) -> list[Term]:
+        """True conjectures about these variables that exclude most of the states, the best first."""
+        # Each instance compiles a formula anew, so a few states of one instance sift the many conjectures.
+        few = _spread([spliced for spliced in states if spliced.walks is states[0].walks])
+        counts: dict[Term, int] = {}
+        for formula, read in self.conjectures.variables.items():
+            if read <= variables and formula not in banned and self.splicer.satisfying([formula], few) != few:
+                counts[formula] = len(states) - len(self.splicer.satisfying([formula], states))
+        charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
+        ranked = sorted(counts, key=lambda formula: -counts[formula])
+        tests = (*self.evidence, *self._larger[:2])
+        return list(
+            islice((f for f in ranked if all(w.counterexample(f) is None for w in tests)), _MAX_TRIALS)
+        )
 
     @cached_property
     def clauses(self) -> ClauseMiner:
@@ -150,9 +170,9 @@ class FactSelection:
         """Whether splicing finds no counterexample to the present invariant."""
         return next(self._failures(), None) is None
 
-    def complete(self) -> bool:
+    def complete(self, seconds: float = _MAX_SECONDS) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
-        deadline = seconds_spent() + _MAX_SECONDS
+        deadline = seconds_spent() + seconds
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
@@ -272,8 +292,19 @@ class FactSelection:
 
         counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
-        if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
-            counts |= count([*mine.clauses.excluding(states, causes, self.banned), *mine.equations])
+
+        def has_perfect_lemma() -> bool:
+            return any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items())
+
+        if not has_perfect_lemma():
+            counts |= count(mine.find_conjectures(group, causes, self.banned))
+        if not has_perfect_lemma():
+            counts |= count(
+                [
+                    *mine.clauses.excluding(states, causes, self.banned),
+                    *filter(mine.is_true, mine.conjectures.laws),
+                ]
+            )
         if not any(counts.values()):
             counts |= count(mine.clauses.excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
@@ -327,6 +358,26 @@ class FactSelection:
                 own += (x for x in before.get(lemma, ()) if x not in own)
             if next(self._failures(), None) is not None:
                 self.support.update(before)
+
+
+class ConjectureSelection(FactSelection):
+    """Selects only among the conjectures, the written predicates and the proved lemmas.  It fails quickly."""
+
+    def _exclude(self, target: Term, action: int, found: list[Spliced]) -> bool:
+        mine, left = self._mine, found[: 2 * _GROUP]
+        self._witnesses += left
+        chosen: list[Term] = []
+        while left and len(chosen) < _MAX_TRIALS:
+            candidates = [x for x in (*self.proved, *mine.written) if x not in self.banned]
+            candidates += mine.find_conjectures(left, set(mine.system.variables), self.banned)
+            counts = {x: len(left) - len(mine.splicer.satisfying([x], left)) for x in candidates}
+            if not any(counts.values()):
+                return False
+            best = _leaders(counts)
+            chosen.append(next(filter(self._is_inductive, best), best[0]))
+            left = mine.splicer.satisfying(chosen, left)
+        self.support.setdefault(target, []).extend(chosen)
+        return True
 
 
 def _leaders(counts: Mapping[Term, int]) -> list[Term]:

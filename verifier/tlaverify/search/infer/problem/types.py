@@ -41,7 +41,6 @@ class Typing:
     frozen   formulas about frozen variables, and conditional types, which always hold.
     missing  the error to raise if a search is needed, because some variables have no type; else None.
     open     whether the types may need lemmas, because the prover did not find them inductive.
-    corollaries  consequences of the types that solvers do not find inside a step.
     """
 
     types: Mapping[Symbol, Term]
@@ -50,7 +49,6 @@ class Typing:
     frozen: tuple[Term, ...] = ()
     missing: DiagnosticError | None = None
     open: bool = False
-    corollaries: tuple[Term, ...] = ()
 
     def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
         """The type invariant together with facts about frozen variables; this formula has no name."""

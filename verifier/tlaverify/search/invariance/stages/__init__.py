@@ -36,6 +36,7 @@ from tlaverify.search.invariance.stages.mined import (
 from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
+from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
     as_consequence,
@@ -96,12 +97,12 @@ STAGES: Final = (
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
     Stage("no-types", without_types, for_invariants=False),
+    Stage("proposed-lemmas", with_proposed_lemmas),
     Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
     Stage("own-predicates", with_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
     Stage("proved-lemmas", with_proved_lemmas, for_invariants=False),
-    Stage("proposed-lemmas", with_proposed_lemmas),
     Stage("other-types", with_other_types),
     Stage("late-mining", with_mined_lemmas, for_steps=False),
     Stage("larger-constants", with_larger_constants, for_steps=False),
@@ -146,7 +147,11 @@ def infer(
         return replace(run.partial(), interrupted=True)
     except BudgetSpent:
         found = run.best if isinstance(run.best, Synthesised) else run.partial()
-        return replace(found, spent=budget) if isinstance(found, Inconclusive) else found
+        return (
+            explain_open_goal(run, replace(found, spent=budget)) if isinstance(found, Inconclusive) else found
+        )
+    if isinstance(result, Inconclusive):
+        return explain_open_goal(run, result)
     if isinstance(result, Synthesised) and not result.checked.unproved:
         run.shared.add(result)
     if possibly_inconsistent and isinstance(result, Synthesised) and not result.checked.unproved:

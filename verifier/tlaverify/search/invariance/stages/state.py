@@ -18,8 +18,9 @@ from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.learn.written import written_predicates
 from tlaverify.search.infer.mining.selection import Mine
-from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.mining.walks import Walks, evidence
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
@@ -27,6 +28,8 @@ from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.shapes import Shapes
 
+_QUICK_SHARE: Final = 0.3
+"""Of the miner's walks.  With these, the conjectures cost less than the start of a learner."""
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
 
@@ -41,6 +44,7 @@ class SharedState:
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
+    quick_mine  has few states, for the conjectures that precede the learners.
     larger      the walks with larger constants, once a goal has needed them.
     at_numerals  the same for constants from the numerals of the module.
     """
@@ -52,6 +56,7 @@ class SharedState:
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
+    quick_mine: Mine | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
     at_numerals: list[Walks] | None = None
@@ -148,6 +153,15 @@ class InferenceRun:
     @cached_property
     def is_large(self) -> bool:
         return is_large(self.problem.system)
+
+    def find_quick_mine(self) -> Mine | None:
+        """None if no instance can be explored."""
+        problem, shared = self.problem, self.shared
+        if shared.quick_mine is None and (walks := evidence(problem, _QUICK_SHARE)):
+            shared.quick_mine = Mine(
+                walks, problem.related or (problem.searched,), written_predicates(problem), ()
+            )
+        return shared.quick_mine
 
     def few(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""

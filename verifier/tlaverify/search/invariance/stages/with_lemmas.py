@@ -16,7 +16,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, search_instance
-from tlaverify.search.engine.turns import Cost, pause, share_left
+from tlaverify.search.engine.turns import Cost, note_progress, pause, share_left
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import statement
@@ -294,6 +294,7 @@ def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Syn
     run.partial = lambda: Inconclusive(tuple(proof.lemmas.values()), None, proof=proof)
     why = tuple(reasons(synthesis.oracles, graph, proof.problem.goal))
     run.on_stage("proving it for constants of every size")
+    note_progress()
     if proof.graph.list_open_cells():
         if may_wait:
             return None

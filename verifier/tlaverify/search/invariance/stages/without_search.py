@@ -23,7 +23,6 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import true_definitions
 from tlaverify.search.infer.premises.conditional_types import conditional_types
-from tlaverify.search.infer.premises.extrema import extremum_corollaries
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.problem.types import Typing, typing_of
@@ -51,12 +50,6 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
         return None
     proof = shared.proved.propose(problem)
     found = try_proof(proof, Depth.GLANCE)
-    # In a large model, the shapes of the mining stage are cheaper than another failure.
-    is_worthwhile = proof.loses_types and not (run.awaits_mining and run.has_large_helpers)
-    if is_worthwhile and (corollaries := extremum_corollaries(problem, run.checker.prover)):
-        run.problem = replace(problem, typing=replace(problem.typing, corollaries=corollaries))
-        proof = shared.proved.propose(run.problem)
-        found = try_proof(proof, Depth.GLANCE)
     if proof.loses_types:
         shared.open_types.add(types)
     return found
@@ -77,7 +70,7 @@ def with_fewer_types(run: InferenceRun) -> Synthesised | None:
         escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
         run.problem = replace(problem, typing=replace(problem.typing, open=True))
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
-    at_once = len(problem.related) < 2 or (bool(problem.typing.corollaries) and shared.typing is None)
+    at_once = len(problem.related) < 2
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
         return with_other_types(run, Cost.PROOF)
     wider = with_wider_types(run.problem)

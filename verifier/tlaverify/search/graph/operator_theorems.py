@@ -1,0 +1,70 @@
+"""Prove the guessed facts about operators, each once, when the first cell asks for them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+from typing import Final
+
+from tlaverify.check.proofs.module import ProofModule
+from tlaverify.kernel.rewrite import canonical
+from tlaverify.kernel.term import Term
+from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES
+from tlaverify.search.engine.turns import without_checkpoints
+from tlaverify.search.graph.cells import distinct
+from tlaverify.search.graph.facts.operators import Use, find_uses, guess_facts
+from tlaverify.search.graph.facts.writer import OperatorFacts
+from tlaverify.search.graph.trials import CellTrials, list_obligations
+from tlaverify.search.infer.mining.walks import Walks, evidence
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.sites import Site
+
+_WALK_SHARE: Final = 0.1
+"""A few dozen states refute a wrong law, and the prover has the last word."""
+_MAX_SITES: Final = 12
+"""Each site takes about half a second."""
+
+
+class OperatorTheorems:
+    """The proved facts about the operators of one system."""
+
+    def __init__(self, trials: CellTrials) -> None:
+        self._trials = trials
+        self._facts: dict[Term, OperatorFacts | None] = {}
+        self._walks: list[Walks] | None = None
+
+    def find(self, problem: Problem, formulas: Iterable[Term]) -> dict[Site, OperatorFacts | None]:
+        """For each use of a fold, a choice or a count in the formulas, its facts if any are proved."""
+        found = {}
+        for formula in formulas:
+            for site, use in find_uses(formula, problem.system).items():
+                key = canonical(site.close(site.term))
+                if key not in self._facts and len(self._facts) < _MAX_SITES:
+                    with without_checkpoints():  # or another search may take the same names
+                        self._facts[key] = self._prove_best_guess(problem, site, use)
+                found[site] = self._facts.get(key)
+        return found
+
+    def _prove_best_guess(self, problem: Problem, site: Site, use: Use) -> OperatorFacts | None:
+        taken = {unit.identifier for facts in self._facts.values() if facts for unit in facts.units}
+        taken.update(problem.system.module.scope.names)
+        guesses = guess_facts(problem, site, use, partial(self._is_true, problem), taken)
+        return next((facts for facts in guesses if self._is_proved(problem, facts)), None)
+
+    def _is_true(self, problem: Problem, formula: Term) -> bool:
+        if self._walks is None:
+            self._walks = evidence(problem, _WALK_SHARE)
+        return all(walks.counterexample(formula) is None for walks in self._walks)
+
+    def _is_proved(self, problem: Problem, facts: OperatorFacts) -> bool:
+        trials, added = self._trials, problem.additions
+        extends = distinct(
+            (added.module or problem.system.module.name, "TLAPS", *added.extends, *facts.extends)
+        )
+        snapshot = trials.read(ProofModule(trials.path.stem, extends, facts.units).text())
+        if snapshot.diagnostics:
+            return False
+        obligations = list_obligations(snapshot)
+        results = zip(obligations, trials.check(obligations, FIRST_PASSES), strict=True)
+        hard = (obligation for obligation, result in results if not result.proved)
+        return all(trials.check([obligation], ALL_PASSES_BRIEFLY)[0].proved for obligation in hard)
