@@ -7,7 +7,7 @@ from tlaverify.models.systems.read import read_system
 from tlaverify.search.answers.subject import named_check
 from tlaverify.search.infer.problem.additions import Additions
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, goal_of, problem_of
 
 
 def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:
@@ -27,4 +27,4 @@ def read_problem(
     """The problem for a property. Empty names of the specification and the type invariant mean: find them."""
     claimed = None if specification else named_check(module, name)[1]
     system = claimed or read_system(module, specification)
-    return problem_of(system, read_goal(module, name), typed(system, typing, additions), additions)
+    return problem_of(system, read_goal(module, name), choose_typing(system, typing, additions), additions)

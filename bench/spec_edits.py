@@ -14,7 +14,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.repair.statements import conjuncts, named_units, names_in, renaming, used_by
+from tlaverify.search.repair.statements import conjuncts, named_units, names_in, rename_symbols, used_by
 
 NAMES = ("Advance", "Handle", "Proceed", "Perform", "Transfer")
 SWAPS = {"<": "<=", ">": ">=", "<=": "<", ">=": ">", "+": "-", "#": "=", "=": "#", "\\cup": "\\cap"}
@@ -139,7 +139,9 @@ class Specification:
     def _renaming(self, old: str, new: str, units: Sequence[ast.Node]) -> list[Edit]:
         """The edits that rename a symbol inside these units only."""
         ranges = [range(self.editor.start(unit), self.editor.end(unit)) for unit in units]
-        return [edit for edit in renaming(self.editor, {old: new}) if any(edit.start in r for r in ranges)]
+        return [
+            edit for edit in rename_symbols(self.editor, {old: new}) if any(edit.start in r for r in ranges)
+        ]
 
     def renaming(self, chance: Random) -> Edited | None:
         way = chance.choice(("action", "variable", "definition"))

@@ -31,7 +31,7 @@ from tlaverify.obligations.temporal_goals import is_temporal
 from tlaverify.search.proof_search.find import SearchResult, find_proof
 from tlaverify.search.proof_search.insert import insert_proof
 from tlaverify.search.proof_search.prover import BudgetedProver
-from tlaverify.search.proof_search.rules import cited_modules, extended, missing_rules
+from tlaverify.search.proof_search.rules import cited_modules, extend_theorem, missing_rules
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run_or_raise
@@ -254,7 +254,7 @@ class ProofRequest:
         other = prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step))
         if other is None:
             return found
-        if other.draft and (wider := extended(path, roots, theorem, other.extends, [*INSTANCES])):
+        if other.draft and (wider := extend_theorem(path, roots, theorem, other.extends, [*INSTANCES])):
             with suppress(DiagnosticError):
                 if (again := self.run(wider, depth, theorem, other.draft)).confirmed:
                     return replace(again, theorem=theorem, extends=other.extends)
@@ -262,7 +262,7 @@ class ProofRequest:
 
     def _by_strategies(self, theorem: ProofContext, depth: int) -> FoundProof:
         names = missing_rules(theorem) if depth and self.step == theorem.id else ()
-        other = extended(self.module.path, self.module.roots, theorem, names) if names else None
+        other = extend_theorem(self.module.path, self.module.roots, theorem, names) if names else None
         if other is None:
             return self.run(theorem, depth)
         found = self.run(theorem, 0)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from tlaverify.search.invariance.of_elements import of_elements
 
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.invariance.of_elements import of_elements
 
 MODULE = r"""---- MODULE Sent ----
 EXTENDS Integers

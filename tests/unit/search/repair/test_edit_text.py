@@ -8,7 +8,7 @@ import pytest
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.language.syntax import ast
-from tlaverify.search.repair.statements import names_in, renaming
+from tlaverify.search.repair.statements import names_in, rename_symbols
 
 
 def module(body: str) -> ModuleEditor:
@@ -66,6 +66,6 @@ def test_a_renaming_keeps_the_structure_of_lists_and_spares_fields_and_comments(
         "            /\\ WF_old(B)"
     )
     editor = module(body)
-    after = ModuleEditor(editor.apply(renaming(editor, {"old": new})))
+    after = ModuleEditor(editor.apply(rename_symbols(editor, {"old": new})))
     assert after.comments == editor.comments
     assert repr(after.tree) == repr(editor.tree).replace("Name(name='old'", f"Name(name='{new}'")

@@ -12,7 +12,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.search.graph.guards import common_guard, with_guard
 from tlaverify.search.graph.names import lemma_titles
-from tlaverify.search.graph.nesting import nested
+from tlaverify.search.graph.nesting import nest_quantifiers
 from tlaverify.search.infer.clauses.simplify import simplified
 
 MODULE = r"""---- MODULE M ----
@@ -62,7 +62,7 @@ def test_a_lemma_is_written_for_people_and_for_tlapm(
     exports = load_module(path).main.exports
     types, lemma = exports["Types"], exports["Found"]
     assert isinstance(types, Defined) and isinstance(lemma, Defined)
-    formula = nested(simplified(lemma.definition.body, [types.definition.body]))
+    formula = nest_quantifiers(simplified(lemma.definition.body, [types.definition.body]))
     assert (show(formula, ONE_LINE), lemma_titles(formula)[0]) == (written, name)
 
 

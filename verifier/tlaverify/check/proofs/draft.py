@@ -44,6 +44,8 @@ class DraftStep:
     formula    the statement, where a strategy may write it in other words.
     statement  its lines; all but the first are indented relative to the start of the statement.
     comment    is printed on the line above.
+    premise    P, if the statement is ``P => Q`` and P is the name of an invariant.
+    defines    the name and the body of each operator of a DEFINE step.
     """
 
     label: str
@@ -52,6 +54,8 @@ class DraftStep:
     given: tuple[Term, ...] = field(default=(), compare=False)
     formula: Term | None = field(default=None, compare=False)
     comment: str = field(default="", compare=False)
+    premise: str = field(default="", compare=False)
+    defines: tuple[tuple[str, str], ...] = field(default=(), compare=False)
 
     @property
     def is_proved(self) -> bool:

@@ -38,7 +38,8 @@ def renamed_proof(draft: Draft, names: Mapping[str, str]) -> Draft:
 
 def renamed_step(step: DraftStep, names: Mapping[str, str]) -> DraftStep:
     proof = step.proof and renamed_proof(step.proof, names)
-    return replace(step, statement=renamed_text(step.statement, names), proof=proof)
+    premise = names.get(step.premise, step.premise)
+    return replace(step, statement=renamed_text(step.statement, names), proof=proof, premise=premise)
 
 
 def renamed_unit(unit: ModuleUnit, names: Mapping[str, str]) -> ModuleUnit:

@@ -25,7 +25,7 @@ from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
 from tlaverify.search.inductive.earlier_proof import lost_claim
-from tlaverify.search.inductive.table import LiveCells
+from tlaverify.search.inductive.table import InvarianceClaim, LiveCells
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.inductive_flags import InductiveFlags
@@ -119,16 +119,16 @@ def _print_and_write(
         console.lines([f"{target} is not written, because the invariant is not proved"] if target else [])
         console.lines(next_step_lines(table, width))
         return None
-    _require_nothing_lost(target, table.proof)
+    _require_nothing_lost(target, table.claim)
     write_generated(target, table.proof)
     console.text(f"written to {target}")
     return str(target)
 
 
-def _require_nothing_lost(target: Path, proof: str) -> None:
+def _require_nothing_lost(target: Path, claim: InvarianceClaim) -> None:
     """Raise UsageProblem if the file has a claim that the proof lacks. No other file has its lemmas."""
     require_generated(target)
-    if target.exists() and (lost := lost_claim(target.read_text(encoding="utf-8"), proof)):
+    if target.exists() and (lost := lost_claim(target.read_text(encoding="utf-8"), claim)):
         message = f"{target} is not replaced: it proves {lost}, and the new proof does not"
         raise UsageProblem(message, "name another file with --write FILE, or delete that one")
 

@@ -22,7 +22,7 @@ from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
 from tlaverify.search.proof_search.decompose import decompositions
 from tlaverify.search.proof_search.facts import citable_facts
-from tlaverify.search.proof_search.minimisation import Minimiser
+from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver, OutOfBudget
 from tlaverify.solvers.schedule.job import Goal
@@ -114,7 +114,7 @@ def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, 
             for part in obligations_of_draft(theorem, draft, step):
                 found = cite(part, facts, searcher) if part.omitted else None
                 if isinstance(found, SufficientPremises):
-                    by = replace(problem, obligation=part).by(Minimiser(searcher).minimal(found))
+                    by = replace(problem, obligation=part).by(CitationHistory(searcher).shorten(found))
                     draft = replaced(draft, {part.step: by}, step)
         except OutOfBudget:
             on_progress("the rest is left open")

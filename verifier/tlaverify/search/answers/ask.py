@@ -45,7 +45,7 @@ from tlaverify.search.infer.premises.model_assumptions import (
 from tlaverify.search.infer.problem.additions import Additions, open_module, with_assumptions
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, goal_of, problem_of
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import partial_proof
 from tlaverify.search.invariance.proof import ModelGraph
@@ -253,7 +253,7 @@ class InvariantSearch:
             stated += tuple(f for f in switches(system) if f not in system.assumed)
         system, additions = self._open_system(stated)
         assert isinstance(system, SystemWithExamples)
-        self._typing = typed(system, self.question.typing, additions, partial=True)
+        self._typing = choose_typing(system, self.question.typing, additions, partial=True)
         problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
         likely = dict.fromkeys(f for problem in problems for f in likely_assumptions(problem))
         return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
@@ -264,7 +264,7 @@ class InvariantSearch:
         if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
             system, additions = self._open_system(from_model, (goal.term,))
         if self._typing is None:  # all properties share it
-            self._typing = typed(system, self.question.typing, additions, partial=True)
+            self._typing = choose_typing(system, self.question.typing, additions, partial=True)
         goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
         problem = problem_of(system, goal, self._typing, additions)
         return replace(problem, related=tuple(p.searched for p in goals), model=self._model_states)

@@ -23,7 +23,7 @@ from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.graph.cells import CellProof, distinct
 from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
 from tlaverify.search.graph.names import name_lemma
-from tlaverify.search.graph.nesting import nested
+from tlaverify.search.graph.nesting import nest_quantifiers
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import list_words
@@ -264,8 +264,10 @@ def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dic
             lemma = Conjunct(name, row.formula, defined=not row.definition)
             if lemma.defined or lemma in fixed or lemma.formula in found:
                 continue
-            found[lemma.formula] = nested(lemma.formula)
-            forms = dict.fromkeys(nested(simplified(lemma.formula, types, fewer)) for fewer in (False, True))
+            found[lemma.formula] = nest_quantifiers(lemma.formula)
+            forms = dict.fromkeys(
+                nest_quantifiers(simplified(lemma.formula, types, fewer)) for fewer in (False, True)
+            )
             candidates += [(lemma, form) for form in forms if form != found[lemma.formula]]
         context = replace(source, units=source.units[: names.index(proof.initiation)])
         claims = [_claim_equivalence(proof, lemma, form) for lemma, form in candidates]

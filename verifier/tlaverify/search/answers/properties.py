@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Term, conjunction, ref
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
@@ -237,7 +238,10 @@ class PropertySearch:
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
         attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
         if checked.unproved:
-            open_ = any(checked.statement(r).startswith(IS_FINITE.name) for r in checked.unproved)
+            goals = (
+                o.goal for o, r in zip(checked.obligations, checked.results, strict=True) if not r.proved
+            )
+            open_ = any(isinstance(c, Apply) and c.op == IS_FINITE for goal in goals for c in conjuncts(goal))
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
         return self._answer(attempt, temporal)

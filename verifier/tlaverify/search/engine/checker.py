@@ -117,11 +117,12 @@ class Checker:
             else:
                 new.append(index)
         goals = [Goal(obligations[index], self.prover.pool.token) for index in new]
-        for number, result in self.prover.results(goals, options) if goals else ():
-            if self._stored is not None:
-                self._stored.keep(goals[number].obligation, options, result)
-            yield new[number], result
-            self._on_ask(result)
+        if goals:
+            for number, result in self.prover.results(goals, options):
+                if self._stored is not None:
+                    self._stored.keep(goals[number].obligation, options, result)
+                yield new[number], result
+                self._on_ask(result)
         if saved:  # the cache saves time but no budget, so that it does not change the turns
             charge(Operation.SOLVER_MICROSECOND, saved)
 

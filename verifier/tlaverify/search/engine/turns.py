@@ -30,7 +30,10 @@ _TURN: Final = 3 * SECOND // 2
 _GRACE: Final = SECOND // 10
 """A job that must reach a checkpoint for the sake of another job is looked at again after this much work."""
 _LEAST_SHARE: Final = 0.125
-"""Each search gets this share of the budget, however many others there are."""
+"""Each search gets this share of the budget, however many others there are.
+
+A model with many checks would otherwise finish none.
+"""
 
 
 class Cost(IntEnum):

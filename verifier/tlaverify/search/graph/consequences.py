@@ -129,6 +129,7 @@ def _add_derivation(unit: ModuleUnit, whole: str, cell: CellProof) -> ModuleUnit
     cited = cell.citations
     proof = ByProof(cited.facts, (whole, *cited.definitions))
     own = CellProof(cell.conjunct, (whole,), proof=proof, in_next_state=False).as_step()
+    own = replace(own, premise=whole)
     first, *rest = unit.proof.steps
     if first.statement == own.statement and len(rest) == 1:
         return replace(unit, proof=StepsProof((replace(first, proof=proof), *rest)))
@@ -144,7 +145,7 @@ def _cite_derivation(proof: StepsProof, whole: str, name: str) -> StepsProof | N
             if (new := _cite_derivation(new, whole, name)) is None:
                 return None
         elif isinstance(new, ByProof) and {whole, name} <= {*new.definitions, *words_in(step.statement)}:
-            if not step.statement.startswith(f"{whole} => "):
+            if step.premise != whole:
                 return None
             new = replace(new, facts=(f"<1>{name}", *new.facts))
         steps.append(replace(step, proof=new))

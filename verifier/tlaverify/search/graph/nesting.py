@@ -21,10 +21,10 @@ _NO_TRIGGERS: Final = ("=", "~", "/\\", "\\/", "=>", "<=>")
 _QUANTIFIERS: Final = re.compile(r"( *)\\A .* :")
 
 
-def nested(formula: Term) -> Term:
+def nest_quantifiers(formula: Term) -> Term:
     """Split the leading universal quantifiers if a term joins several of their variables."""
     if is_builtin(formula, "/\\"):
-        return map_children(formula, nested)
+        return map_children(formula, nest_quantifiers)
     if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
         return formula
     bounds, body = open_bind(formula)
@@ -35,7 +35,7 @@ def nested(formula: Term) -> Term:
         together = next((term.free for term in joining if is_builtin(term, "<<>>")), frozenset())
         groups = [tuple(b for b in bounds if b.symbol in together)]
         groups += ((b,) for b in bounds if b.symbol not in together)
-    body = nested(body)
+    body = nest_quantifiers(body)
     for group in filter(None, reversed(groups)):
         body = bind(Binder.FORALL, group, body)
     return body

@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import print_formula
-from tlaverify.search.graph.nesting import nested
+from tlaverify.search.graph.nesting import nest_quantifiers
 from tlaverify.search.infer.problem.fresh_names import unused_name
 
 THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
@@ -79,6 +79,7 @@ class Outline:
     corollaries  the fact to cite beside a fact.
     derived      the goals that their theorems derive from the invariant.
     libraries    the further modules to extend if a name is used.
+    lists_actions_once  whether a USE expands the actions for all steps of a consecution.
     """
 
     name: str
@@ -97,6 +98,7 @@ class Outline:
     corollaries: dict[str, str] = field(default_factory=dict)
     derived: set[str] = field(default_factory=set)
     libraries: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    lists_actions_once: bool = False
 
     def take_name(self, preferred: str) -> str:
         name = unused_name(preferred, self.taken)
@@ -128,12 +130,12 @@ class Outline:
     def nest_facts(self, system: TransitionSystem) -> None:
         """Nest the quantifiers of the facts about constants.  An ASSUME stays, and gets a corollary."""
         for name, formula in self.facts.items():
-            parts = [nested(part) for part in conjuncts(formula) if nested(part) != part]
+            parts = [nest_quantifiers(part) for part in conjuncts(formula) if nest_quantifiers(part) != part]
             if not parts:
                 continue
             if self.is_auxiliary(name) and not self.is_added(name):
                 units = self.above if name in self.above else self.assumptions
-                units[name] = replace(units[name], statement=print_formula(nested(formula), system))
+                units[name] = replace(units[name], statement=print_formula(nest_quantifiers(formula), system))
                 continue
             corollary = self.corollaries[name] = self.take_name(f"{name}Nested")
             text = print_formula(conjunction(parts), system)

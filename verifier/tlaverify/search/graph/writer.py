@@ -2,18 +2,28 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Set
 from dataclasses import replace
+from textwrap import wrap
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import numbered, renamed_proof, words_in
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Level
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import called
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellProof, distinct, join_steps
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import InductionLemmas, Outline
 
+_MIN_STEPS_FOR_USE: Final = 3
+"""For fewer steps that expand an action, a USE would not shorten the proof."""
 STUTTERING: Final = "0"
 """The label of the stuttering step, which no conjunct can have as its name."""
 
@@ -187,7 +197,29 @@ def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLe
     if len(columns) < graph.stuttering_column:
         steps += (row.consecution.as_step() for row in rows)
     definitions = (whole, *system.above_actions) if columns else (whole,)
-    yield ModuleUnit("LEMMA", induction.consecution, claim.statement, join_steps(steps, definitions))
+    proof = join_steps(steps, definitions)
+    if outline.lists_actions_once:
+        proof = _list_actions_once(proof, graph.system)
+    yield ModuleUnit("LEMMA", induction.consecution, claim.statement, proof)
+
+
+def _list_actions_once(proof: StepsProof, system: TransitionSystem) -> StepsProof:
+    """Move the actions from the DEF lists to one USE.  A change of the specification then edits one line."""
+    cited = [step.proof for step in proof.steps if isinstance(step.proof, ByProof)]
+    if len(cited) < len(proof.steps):  # a QED over cases must not see the actions
+        return proof
+    names, stated = NamesAt(system.module.scope), symbols_in(system.next)
+    actions = {called(s, names) for s in system.own if s.level is Level.ACTION and s not in stated}
+    listed = Counter(name for by in cited for name in by.definitions if name in actions)
+    shared = [name for name, count in listed.items() if count >= _MIN_STEPS_FOR_USE]
+    if not shared:
+        return proof
+    lines = wrap(f"USE DEF {', '.join(shared)}", WIDTH - len("<1> "), subsequent_indent=" " * len("USE DEF "))
+    steps = (
+        replace(step, proof=ByProof(by.facts, tuple(name for name in by.definitions if name not in shared)))
+        for step, by in zip(proof.steps, cited, strict=True)
+    )
+    return StepsProof((DraftStep("", "\n".join(lines)), *steps))
 
 
 def _write_step_lemma(graph: ProofGraph, outline: Outline, name: str) -> ModuleUnit:

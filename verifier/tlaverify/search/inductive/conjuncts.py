@@ -46,7 +46,7 @@ def split_candidate(system: TransitionSystem, given: Sequence[tuple[str, Term]])
     printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
     binders = (t for term in printed for t in subterms(term) if isinstance(t, Bind))
     taken = {*system.module.scope.names, *(b.symbol.name for t in binders for b in t.bounds)}
-    for owner, formula in (part for pair in given for part in splitter.named(*pair)):
+    for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
         if formula not in found:
             defined = splitter.name_of(formula) == owner and owner in system.module.scope.names
             name = owner if defined else unused_name(re.sub(r"\W", "_", owner), taken)
@@ -67,7 +67,7 @@ class _Splitter:
         defined = isinstance(term, Apply) and not term.args and term.op in self._system.own
         return called(term.op, self._names) if defined and isinstance(term, Apply) else ""
 
-    def named(self, name: str, formula: Term) -> Iterator[tuple[str, Term]]:
+    def name_parts(self, name: str, formula: Term) -> Iterator[tuple[str, Term]]:
         """The parts with their names. A part without a name of its own is numbered after its parent."""
         name = self.name_of(formula) or name
         parts = [formula] if self._is_type_invariant(formula) else self._expand_into_parts(formula)
@@ -75,7 +75,7 @@ class _Splitter:
             yield name, formula
             return
         for number, part in enumerate(parts, 1):
-            yield from self.named(f"{name}_{number}", part)
+            yield from self.name_parts(f"{name}_{number}", part)
 
     def _body(self, term: Term) -> Term | None:
         """The expansion of a call, if a proof can name the definition."""

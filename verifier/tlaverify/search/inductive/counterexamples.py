@@ -43,7 +43,10 @@ from tlaverify.solvers.incremental import Open
 from tlaverify.solvers.minimal import minimal
 
 _QUICK_BUDGET: Final = 4_000_000
-"""Z3's resource units for a query in the smallest scopes."""
+"""Z3's resource units for a query in the smallest scopes.
+
+That is about a second, which each open cell may cost.
+"""
 
 
 class Scopes(Enum):

@@ -1,4 +1,4 @@
-"""Compare the texts of two generated proof modules, so that a new proof does not erase another claim.
+"""Read the claim of a generated proof module, so that a new proof does not erase another claim.
 
 The earlier module is not elaborated, because the specification may have changed since it was written.
 """
@@ -9,23 +9,25 @@ import re
 from typing import Final
 
 from tlaverify.search.graph.outline import THEOREMS
+from tlaverify.search.inductive.table import InvarianceClaim
 
 _DEFINITION: Final = re.compile(r"^(\w+) ==(.*(?:\n .*)*)", re.MULTILINE)
 _THEOREM: Final = re.compile(r"^THEOREM \w+ ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)
 _INVARIANT: Final = re.compile(rf"{THEOREMS[0]}\d*")
 
 
-def lost_claim(earlier: str, new: str) -> str:
+def lost_claim(earlier: str, new: InvarianceClaim) -> str:
     """A statement or a conjunct that only the earlier proof has; empty if the new proof may replace it.
 
     The new proof may replace it if their last theorems are the same, or if both are about the same
     specification and the new invariant has every conjunct of the earlier one.
     """
-    claim, new_claim = _last_theorem(earlier), _last_theorem(new)
+    claim, new_claim = _last_theorem(earlier), " ".join(f"{new.specification} => []{new.goal}".split())
     if claim == new_claim:
         return ""
-    conjuncts, kept = _conjuncts(earlier), _conjuncts(new)
-    if not conjuncts or claim.partition(" => []")[0] != new_claim.partition(" => []")[0]:
+    conjuncts = _conjuncts(earlier)
+    kept = {name: " ".join(text.split()) or name for name, text in new.definitions.items()}
+    if not conjuncts or claim.partition(" => []")[0] != " ".join(new.specification.split()):
         return claim or "something else"
     # A name that stands for itself is a definition of the specification. A lemma may have moved there.
     lost = (text for name, text in conjuncts.items() if text not in kept.values() and kept.get(name) != name)

@@ -18,7 +18,10 @@ from tlaverify.search.answers.pacing import PacedExploration, has_assertions
 from tlaverify.search.inductive.table import ModelOutcome
 
 _BRIEF_SECONDS: Final = 0.5
-"""The nominal seconds for finding errors in a model whose checks are all proved."""
+"""The nominal seconds for finding errors in a model whose checks are all proved.
+
+The user runs this command after each edit.
+"""
 
 
 def check_in_model(

@@ -22,7 +22,10 @@ from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.run import InferOptions, Listener, answer_subject
 
 _SIZES: Final = (2, 3)
-"""The numbers of elements in the constant sets of small instances."""
+"""The numbers of elements in the constant sets of small instances.
+
+Two show most races, and majorities need three.
+"""
 _UNBOUNDED_DIVISOR: Final = 10
 """A conjunct that quantifies over all numbers is tested in fewer states: each costs some milliseconds."""
 
@@ -79,7 +82,9 @@ def _explore(
             raise KeyboardInterrupt
     for size in _SIZES:
         with suppress(NotExplored):
-            for instance in small_instances(system, size)[:1] if open_ else ():
+            if not open_:
+                return
+            for instance in small_instances(system, size)[:1]:
                 search.status("exploring small instances")
                 assumed = evaluate_assumptions(instance, (a.hypothesis for a in system.assumptions))
                 if not assumed.false:

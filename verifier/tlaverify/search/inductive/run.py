@@ -54,6 +54,7 @@ from tlaverify.search.inductive.table import (
     CellStatus,
     ConjunctRow,
     InductionTable,
+    InvarianceClaim,
     LiveCells,
     ModelOutcome,
     columns_of,
@@ -63,7 +64,7 @@ from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, find_typing, typing_of
-from tlaverify.search.infer.question import typed
+from tlaverify.search.infer.question import choose_typing
 from tlaverify.search.infer.samples.sample import Sample
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.result import Result
@@ -71,7 +72,10 @@ from tlaverify.solvers.schedule.result import Result
 T = TypeVar("T")
 
 _SEARCHED_STATES: Final = 5_000
-"""The number of states in which false conjuncts are sought, unless the user gives another."""
+"""The number of states in which false conjuncts are sought, unless the user gives another.
+
+They take about as long as a small table.
+"""
 _FORMULA_WIDTH: Final = 88
 """A formula is printed with an indentation, and should still fit into 100 columns."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
@@ -248,6 +252,7 @@ class _Run:
             save_plans(cache.modules, file, self._problem, self._graph)
         assumptions = self._problem.assumptions(self._list_unused_assumptions())
         unsaid = () if proof or interrupted else likely_assumptions(self._problem)
+        scope, definitions = self._builder.scope, {name: r.definition for name, r in self._graph.rows.items()}
         return InductionTable(
             self._question,
             self._subject,
@@ -255,6 +260,7 @@ class _Run:
             invariants=tuple(name for name, _ in self._invariants),
             columns=self._columns,
             rows=tuple(self._rows()),
+            claim=InvarianceClaim(scope.specification, scope.operand(self._candidate.formula), definitions),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             untyped=tuple(v.name for v in self._untyped),
             types=() if proof or interrupted else self._flag_for_types(),
@@ -302,7 +308,7 @@ class _Run:
         """A type invariant for the variables to which the candidate gives no type, if one is found."""
         with suppress(DiagnosticError, NotExplored):
             if self._untyped:
-                found = typed(self._system, "", self._problem.additions, partial=True)
+                found = choose_typing(self._system, "", self._problem.additions, partial=True)
                 found = found if found.name else find_typing(self._system) or found
                 return found if any(v in found.types for v in self._untyped) else None
         return None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from typing import Final, Literal, TypeAlias
@@ -96,6 +96,15 @@ class ModelOutcome:
     warnings: tuple[Diagnostic, ...] = ()
 
 
+@dataclass(frozen=True, slots=True)
+class InvarianceClaim:
+    """The texts in ``specification => []goal``, and of each conjunct; empty if the module defines it."""
+
+    specification: str
+    goal: str
+    definitions: Mapping[str, str]
+
+
 class Inductiveness(Enum):
     """What a table amounts to. The values are their names in JSON."""
 
@@ -134,6 +143,7 @@ class InductionTable:
     invariants: tuple[str, ...]
     columns: tuple[Column, ...]
     rows: tuple[ConjunctRow, ...]
+    claim: InvarianceClaim
     assumptions: tuple[tuple[str, str], ...] = ()
     untyped: tuple[str, ...] = ()
     types: tuple[str, ...] = ()

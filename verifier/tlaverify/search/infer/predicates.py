@@ -20,7 +20,7 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import true_definitions
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, problem_of, typed
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, problem_of
 from tlaverify.search.infer.samples.instances import Violated
 
 _MAX_WORK_SHARE: Final = 0.2
@@ -30,7 +30,7 @@ _MAX_WORK_SHARE: Final = 0.2
 def types_of(system: TransitionSystem) -> tuple[Term, ...]:
     r"""``x \in S`` for each variable; with intervals also ``x \in Int``.  Empty if no types are found."""
     try:
-        typing = typed(system)
+        typing = choose_typing(system)
     except DiagnosticError:
         return ()
     wider = typing.wider(system.definitions)
@@ -88,4 +88,4 @@ def _problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None
         return None
     actions = [a for a in always if mentions_next(a, system.definitions)]
     goal = SafetyGoal(conjunction([p for p in always if p not in actions]), "")
-    return replace(problem_of(system, goal, typed(system)), steps=tuple(actions))
+    return replace(problem_of(system, goal, choose_typing(system)), steps=tuple(actions))

@@ -49,7 +49,7 @@ def problem_of(
     return replace(problem, conjectures=goal.conjectures)
 
 
-def typed(
+def choose_typing(
     system: TransitionSystem, name: str = "", additions: Additions | None = None, partial: bool = False
 ) -> Typing:
     """The type invariant, with the facts about frozen variables.

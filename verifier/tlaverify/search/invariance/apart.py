@@ -21,6 +21,7 @@ _MAX_VARIABLES: Final = 3
 _MAX_STATES: Final = 2_000
 """These states only improve a hint, so the exploration stays short."""
 _NUMBERS: Final = (1, 2, 3)
+"""Three values of a numeric constant show how the state depends on it."""
 _KINDS: Final = (
     (int, "such as an equation relating them"),
     (tuple, "for example, their lengths, or that one is a prefix of the other"),
@@ -78,8 +79,9 @@ def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apa
     rows: list[dict[Symbol, Value]] = []
     try:
         instances = [small_instances(system, 2, given)[0]]
-        for n in _NUMBERS if numbers else ():
-            instances += small_instances(system, 2, sizes=dict.fromkeys(numbers, n))[:1]
+        if numbers:
+            for n in _NUMBERS:
+                instances += small_instances(system, 2, sizes=dict.fromkeys(numbers, n))[:1]
         complete = True
         for instance in instances:
             reached = instance.explore(_MAX_STATES)

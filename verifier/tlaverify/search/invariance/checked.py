@@ -98,7 +98,9 @@ def check_module(
 
 
 def _list_statements(draft: Draft | None, at: str, level: int = 1) -> Iterator[tuple[str, str]]:
-    for step in draft.steps if isinstance(draft, StepsProof) else ():
+    if not isinstance(draft, StepsProof):
+        return
+    for step in draft.steps:
         if step.label:
             yield f"{at}!<{level}>{step.label}", step.statement
             yield from _list_statements(step.proof, f"{at}!<{level}>{step.label}", level + 1)

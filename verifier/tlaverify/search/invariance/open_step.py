@@ -51,7 +51,7 @@ def open_step(cti: CTI, lemmas: Mapping[Lemma, str], goal: Term) -> OpenStep | N
                 way, name, way.actions[0].name, apart(state, known, reached.complete and not reached.cut)
             )
     formula = goal if own is None else statement(own)
-    if own not in names or not (action := cti.oracle.breaking(cti, formula)):
+    if own not in names or not (action := cti.oracle.find_breaking_action(cti, formula)):
         return None
     way = Trace(instance, formula, (state,), ())
     return OpenStep(way, names[own], action, apart(state, known, reached.complete and not reached.cut))

@@ -62,7 +62,10 @@ class InvariantProof(CellBuilder):
             graph.propose(conjunct, role)
         super().__init__(problem, graph, model.prover.trials.path.stem)
         self.prover: Final = model.prover
-        self.conclude(self.goal, DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated)))
+        self.conclude(
+            self.goal,
+            DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated), premise=self.whole),
+        )
 
     def _derive_goal(self, stated: Conjunct) -> ByProof:
         if not self.restated:

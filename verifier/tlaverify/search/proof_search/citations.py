@@ -46,15 +46,30 @@ _REFINEMENT_SHARE: Final = 0.02
 """Share of the budget for the goal ``[High]_w``: finding the action of High first is cheaper."""
 
 _DIVISIBLE_GOAL_SECONDS: Final = 0.2
-"""Nominal seconds after which a goal that can be divided gets no more queries."""
+"""Nominal seconds after which a goal that can be divided gets no more queries.
+
+Its parts are usually much easier.
+"""
 _CHEAP_QUERY_SECONDS: Final = 0.2
-"""If the first queries took less than this many nominal seconds, a counterexample search follows."""
+"""If the first queries took less than this many nominal seconds, a counterexample search follows.
+
+A quick failure suggests a false goal.
+"""
 _STATE_GOAL_SECONDS: Final = 0.6
-"""If the first attempts on a state predicate took less nominal time, the other selections are tried too."""
+"""If the first attempts on a state predicate took less nominal time, the other selections are tried too.
+
+Each of them will take about as long.
+"""
 _MAX_LEMMAS: Final = 6
-"""How many action-level theorems are cited in the first attempt on a divisible goal."""
+"""How many action-level theorems are cited in the first attempt on a divisible goal.
+
+Each brings a whole action into the query.
+"""
 _PRE_INDUCTION_SHARE: Final = 0.03
-"""Share of the budget for a theorem that most likely needs induction."""
+"""Share of the budget for a theorem that most likely needs induction.
+
+It is small, because these attempts usually fail.
+"""
 
 PRAGMAS: Final = ("PTL", "ExpandENABLED")
 """Names in a BY that select a TLAPS backend instead of citing a fact."""
@@ -87,9 +102,9 @@ class SufficientPremises:
     @property
     def whole(self) -> Premises:
         """All selected premises."""
-        return self.found(self.selection)
+        return self.split_additions(self.selection)
 
-    def found(self, additions: Sequence[Addition]) -> Premises:
+    def split_additions(self, additions: Sequence[Addition]) -> Premises:
         """Split ``additions``, a subset of the selected premises, into facts and definitions."""
         facts = tuple(a for a in additions if isinstance(a, Hypothesis))
         return Premises(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)

@@ -33,7 +33,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.prepare import prepare
 
 _MAX_PARTS: Final = 3
-"""Maximum number of functions, images and existential facts to build from."""
+"""Maximum number of functions, images and existential facts to build from.  Their combinations multiply."""
 
 _X: Final = fresh("x")
 _Y: Final = fresh("y")

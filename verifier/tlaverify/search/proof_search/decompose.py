@@ -23,7 +23,10 @@ from tlaverify.search.proof_search.problem import Subgoal, with_qed
 from tlaverify.search.proof_search.shapes import goal_as_sequent, head_unfolded
 
 _MAX_FACTS: Final = 6
-"""The largest number of facts that are offered, the most recent first."""
+"""The largest number of facts that are offered, the most recent first.
+
+They must fit into an editor's menu.
+"""
 _MAX_TITLE_CHARS: Final = 40
 """A title must fit into an editor's menu."""
 

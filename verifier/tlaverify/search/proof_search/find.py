@@ -31,7 +31,7 @@ from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable, citable_facts
 from tlaverify.search.proof_search.inferred import InferredInvariants
-from tlaverify.search.proof_search.minimisation import Minimiser
+from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import is_recursive, terms_assumed
@@ -105,24 +105,39 @@ _FACT_ADDING: Final[tuple[Strategy, ...]] = (instances,)
 
 _SPECULATIVE: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
 _SPECULATIVE_SHARE: Final = 0.3
-"""Share of the remaining budget for one attempt of a strategy that may produce false subgoals."""
+"""Share of the remaining budget for one attempt of a strategy that may produce false subgoals.
+
+A false subgoal uses up all that it gets.
+"""
 
 _CONSTANT_GOAL_SHARE: Final = 0.15
-"""Share of the budget for citations that prove a constant formula, before it is proved in steps."""
+"""Share of the budget for citations that prove a constant formula, before it is proved in steps.
+
+The steps need the larger part.
+"""
 
 _PRE_SPLIT_SHARE: Final = 0.2
-"""Share of the budget for citations that prove a state predicate or an action, before a case split."""
+"""Share of the budget for citations that prove a state predicate or an action, before a case split.
+
+The cases need the larger part.
+"""
 _RETRY_SHARE: Final = 0.03
-"""Share of the budget for citations that prove a goal after SUFFICES."""
+"""Share of the budget for citations that prove a goal after SUFFICES.  An equivalent goal has just failed."""
 
 _MINIMISATION_SHARE: Final = 0.15
-"""Share of the budget that is kept for removing unused citations after the search."""
+"""Share of the budget that is kept for removing unused citations after the search.
+
+Without it, a hard proof would cite everything.
+"""
 
 _MINIMISATION_DIVISOR: Final = 3
 """Each leaf gets 1/3 of the remaining minimisation budget, because early results help with later leaves."""
 
 _MAX_LEADING_STEPS: Final = 6
-"""The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal."""
+"""The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal.
+
+Each may enable another, without end.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -220,7 +235,7 @@ class _ProofSearch:
         """
         todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, ByProof)]
         todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
-        minimiser = Minimiser(self.prover)
+        history = CitationHistory(self.prover)
         schemas = {f.name for f in self.facts if f.schema}
         for done, (name, leaf) in enumerate(todo):
             self.best = self.draft
@@ -231,7 +246,7 @@ class _ProofSearch:
             )
             enough = self._sufficient(name, leaf) if share > 0 else None
             if enough is not None:
-                self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
+                self._put(name, self._by(enough.bare, history.shorten(enough, share)))
 
     def _sufficient(self, name: str, leaf: ByProof) -> SufficientPremises | None:
         """Convert a leaf's citations to premises; None if they are ambiguous or insufficient."""

@@ -40,7 +40,7 @@ class InferredInvariants:
         r"""Return ``x \in S`` for each variable; empty if the theorem does not assume a specification."""
         return () if self.system is None else types_of(self.system)
 
-    def written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+    def select_written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
         """Return types and module predicates that make ``always`` inductive in small instances."""
         return definitions_for(self.system, always) if self.system and self.types else ()
 

@@ -24,7 +24,8 @@ def lemma_of(statement: Term | Sequent) -> HornClause | None:
     variables: dict[Symbol, Term] = {}
     premises: list[Term] = []
     goal = statement if isinstance(statement, Term) else statement.goal
-    for element in statement.context if isinstance(statement, Sequent) else ():
+    context = statement.context if isinstance(statement, Sequent) else ()
+    for element in context:
         if isinstance(element, Sequent):
             return None
         if isinstance(element, Term):

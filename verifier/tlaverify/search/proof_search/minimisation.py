@@ -1,17 +1,13 @@
-"""Proof minimisation: remove the citations that a proof does not need."""
+"""Tell the minimiser which citations of a found proof are likely to be needless."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.explain.citations.additions import (
-    Addition,
-    definitions_around,
-    minimal_additions,
-    with_additions,
-)
+from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -19,20 +15,23 @@ from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.engine.effort import Effort
+from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import terms_assumed
+from tlaverify.solvers.schedule.result import Result
 
 LEAF_SHARE: Final = 0.05
-"""Default share of the budget for minimising the citations of one leaf."""
-_BATCH_SIZE: Final = 4
-"""Number of queries in a batch. The cost is checked between batches."""
+"""Default share of the budget for minimising the citations of one leaf.
+
+A proof has many leaves, and is valid without this work.
+"""
 _REDUCED_EFFORT: Final = 0.5
 """A query with fewer definitions is easier: it gets this fraction of the effort that the full proof took."""
 
 
-class Minimiser:
-    """Minimises the citations of each leaf in turn, and remembers which citations were needed.
+class CitationHistory:
+    """Which citations the leaves of a proof have needed.  That saves most trials for the next leaf.
 
     needed  the citations that an earlier leaf needed.
     unused  the citations that earlier leaves did not need.
@@ -43,28 +42,46 @@ class Minimiser:
         self.needed: Final[set[Addition]] = set()
         self.unused: Final[set[Addition]] = set()
 
-    def minimal(self, enough: SufficientPremises, share: float = LEAF_SHARE) -> Premises:
+    def shorten(self, enough: SufficientPremises, share: float = LEAF_SHARE) -> Premises:
         """Return the needed citations, minimising only as far as a ``share`` of the budget allows."""
         less = replace(enough.effort, factor=max(MIN_FACTOR, _REDUCED_EFFORT * enough.effort.factor))
-        proved = _WithinBudget(self._prover, less, share * self._prover.budget)
-        selection = list(enough.selection)
-        for droppable in (_other_actions(enough.bare, selection), self.unused):
-            sure = [a for a in selection if a not in droppable]
-            if len(sure) < len(selection) and proved([with_additions(enough.bare, sure)])[0]:
-                selection = sure
-        needed = self.needed | _assumed_actions(enough.bare, selection)
-        known = [a for a in selection if a in needed]
-        new = [a for a in selection if a not in needed]
-        kept = [*known, *_minimal(with_additions(enough.bare, known), new, proved)]
-        kept = _without_unused_definitions(enough.bare, kept)
-        if not proved.ended:  # a proof step that this leaf needs is of no use to the next one
+        leaf = _FoundLeaf(enough, less, self)
+        is_minimal = False
+        with suppress(OutOfBudget):
+            is_minimal = minimise([leaf], self._prover.check, share * self._prover.budget)
+        kept = leaf.kept
+        if is_minimal:  # a proof step that this leaf needs is of no use to the next one
             self.needed.update(a for a in kept if isinstance(a, Symbol) or not a.name.startswith("<"))
         self.unused.update(set(enough.selection).difference(kept))
         self.unused.difference_update(kept)
         if "ExpandENABLED" in enough.pragmas:  # TLAPS expands only the definitions that are cited
             actions = (a for a in enough.selection if isinstance(a, Symbol) and a.level is Level.ACTION)
             kept = list(dict.fromkeys((*kept, *actions)))
-        return replace(enough.found([a for a in enough.selection if a in kept]), minimal=not proved.ended)
+        return replace(enough.split_additions([a for a in enough.selection if a in kept]), minimal=is_minimal)
+
+
+class _FoundLeaf(ShrinkingLeaf[Addition]):
+    """``obligation`` has no citations, and ``kept`` has those that prove it."""
+
+    def __init__(self, enough: SufficientPremises, effort: Effort, history: CitationHistory) -> None:
+        super().__init__(enough.bare, effort)
+        self.kept = _without_unused_definitions(enough.bare, enough.selection)
+        self._history: Final = history
+
+    def propose_removals(self) -> Iterator[list[Addition]]:
+        for droppable in (_other_actions(self.obligation, self.kept), self._history.unused):
+            if likely := [addition for addition in self.kept if addition in droppable]:
+                yield likely
+        needed = self._history.needed | _assumed_actions(self.obligation, self.kept)
+        for kind in (Hypothesis, Symbol):  # a dropped fact may take definitions with it
+            doubtful = [a for a in self.kept if isinstance(a, kind) and a not in needed]
+            yield from bisect(doubtful, lambda: self.kept)
+
+    def without(self, citations: Collection[Addition]) -> Obligation:
+        return with_additions(self.obligation, [a for a in self.kept if a not in citations])
+
+    def accept(self, citations: Collection[Addition], result: Result) -> None:
+        self.kept = _without_unused_definitions(self.obligation, [a for a in self.kept if a not in citations])
 
 
 def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
@@ -89,44 +106,8 @@ def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Add
     return {s for t in steps for s in symbols_in(t, bare.definitions) if s.level is Level.ACTION}
 
 
-class _WithinBudget:
-    """Checks whether obligations are proved. Answers False for the rest once ``work`` has been spent."""
-
-    def __init__(self, prover: BudgetedProver, effort: Effort, work: float) -> None:
-        self._prover: Final = prover
-        self._effort: Final = effort
-        self._end: Final = prover.spent + work
-        self.ended = False
-
-    def __call__(self, obligations: Sequence[Obligation]) -> list[bool]:
-        out: list[bool] = []
-        while len(out) < len(obligations) and not self.ended:
-            try:
-                out += self._prover(obligations[len(out) : len(out) + _BATCH_SIZE], self._effort)
-            except OutOfBudget:
-                self.ended = True
-            self.ended = self.ended or self._prover.spent >= self._end
-        return [*out, *(False for _ in obligations[len(out) :])]
-
-
-def _minimal(bare: Obligation, selection: Sequence[Addition], proved: _WithinBudget) -> list[Addition]:
-    """A minimal selection that still proves the obligation: first fewer facts, then fewer definitions."""
-    facts: list[Addition] = [a for a in selection if isinstance(a, Hypothesis)]
-    definitions: list[Addition] = [a for a in selection if isinstance(a, Symbol)]
-    facts = _fewest(with_additions(bare, definitions), facts, proved)
-    definitions = [
-        a for a in _without_unused_definitions(bare, [*facts, *definitions]) if isinstance(a, Symbol)
-    ]
-    return [*facts, *_fewest(with_additions(bare, facts), definitions, proved)]
-
-
 def _without_unused_definitions(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
     """Drop the definitions that neither the obligation nor the selected facts use."""
     facts = [a for a in selection if isinstance(a, Hypothesis)]
     near, far, _ = definitions_around(with_additions(bare, facts))
     return [a for a in selection if isinstance(a, Hypothesis) or a in near or a in far]
-
-
-def _fewest(bare: Obligation, pool: list[Addition], proved: _WithinBudget) -> list[Addition]:
-    kept = minimal_additions(bare, pool, proved)
-    return [] if len(kept) == 1 and proved([bare])[0] else kept

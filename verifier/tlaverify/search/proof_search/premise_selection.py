@@ -33,7 +33,7 @@ Selection: TypeAlias = tuple[Addition, ...]
 
 _SMALL_SELECTION: Final = 4
 _LARGE_SELECTION: Final = 12
-"""Number of facts in the large selections."""
+"""Number of facts in the large selections.  Each quantified fact slows the solver down."""
 
 
 def distinct(selections: Iterable[Selection]) -> list[Selection]:

@@ -22,7 +22,7 @@ from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
-from tlaverify.search.proof_search.minimisation import LEAF_SHARE, Minimiser
+from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHistory
 from tlaverify.search.proof_search.premise_selection import helpful_steps
 from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver
 from tlaverify.search.proof_search.shapes import implication
@@ -56,7 +56,9 @@ class Subgoal:
         found = cite(obligation, self.facts, self.prover, offered, share)
         if not isinstance(found, SufficientPremises):
             return None
-        return found.whole if share < LEAF_SHARE and not offered else Minimiser(self.prover).minimal(found)
+        return (
+            found.whole if share < LEAF_SHARE and not offered else CitationHistory(self.prover).shorten(found)
+        )
 
     def by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
         """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
@@ -67,7 +69,7 @@ class Subgoal:
         proved = self.prover.prove(with_additions(bare, (*facts, *definitions)), BRIEF)
         return None if proved is None else Premises(facts, definitions)
 
-    def needed(
+    def find_needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], ByProof] | None:
         """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
@@ -80,9 +82,9 @@ class Subgoal:
         cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
         return tuple(t for f, t in names.items() if f in found.facts), self.by(cited)
 
-    def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
+    def prove_implication(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
-        found = self.needed(given, offered, goal)
+        found = self.find_needed(given, offered, goal)
         more, proof = (tuple(offered), OpenLeaf(tried=True)) if found is None else found
         formula = implication((*more, *given), goal)
         return replace(self.step("", formula, proof), given=more, formula=formula)
@@ -204,7 +206,7 @@ Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
 """Yields proofs that reduce the goal to open leaves, the most promising first."""
 
 
-def numbered(steps: Sequence[DraftStep]) -> list[DraftStep]:
+def number_steps(steps: Sequence[DraftStep]) -> list[DraftStep]:
     """Label the steps 1, 2, 3, ...; definitions get no label."""
     numbers = count(1)
     return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]

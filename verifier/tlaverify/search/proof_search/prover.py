@@ -21,13 +21,22 @@ from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _QUERY_OVERHEAD_SECONDS: Final = 0.02
-"""Fixed cost of a query in nominal seconds, added to the solver's work."""
+"""Fixed cost of a query in nominal seconds, added to the solver's work.
+
+Encoding an easy query takes longer than solving it.
+"""
 _CACHED_COST_FRACTION: Final = 0.1
-"""Fraction of the fixed cost that is charged for a query whose answer is already known."""
+"""Fraction of the fixed cost that is charged for a query whose answer is already known.
+
+If it were free, a loop over known queries would never end.
+"""
 
 MIN_FACTOR: Final = 0.05
 _WORK_MARGIN: Final = 3.0
-"""A query that resembles a proved query gets this multiple of that query's work, at least MIN_FACTOR."""
+"""A query that resembles a proved query gets this multiple of that query's work, at least MIN_FACTOR.
+
+The work varies even between similar queries.
+"""
 
 
 _TIMEOUT_SECONDS: Final = 15.0
@@ -77,6 +86,10 @@ class BudgetedProver:
     def __call__(self, obligations: Sequence[Obligation], effort: Effort = QUICK) -> list[bool]:
         """For each obligation, whether it is proved.  Raises OutOfBudget if the budget is already used up."""
         return [r.proved for r in self._results(obligations, effort)]
+
+    def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
+        """Like a call, but returns the results.  Their work includes the fixed cost of a query."""
+        return [replace(r, work=r.work + _QUERY_OVERHEAD_SECONDS) for r in self._results(obligations, effort)]
 
     def decide(self, obligations: Sequence[Obligation]) -> list[Effort | Refutation | None]:
         """For each obligation, return the effort that proved it, a small counterexample, or None."""

@@ -60,7 +60,7 @@ def _operators(term: Term) -> Iterator[str]:
             yield t.op.name
 
 
-def extended(
+def extend_theorem(
     path: Path, roots: Sequence[Path], theorem: ProofContext, names: Sequence[str], loaded: Sequence[str] = ()
 ) -> ProofContext | None:
     """The theorem as if its module also extended ``names``; None if that is an error (a name clash, say).

@@ -22,16 +22,19 @@ def with_assumptions(
     Raises UsageProblem if a formula is not TLA+.
     """
     names = []
-    for formula in formulas if version.module.theorems else ():
-        taken = {"Assumption", *version.module.scope.names}
-        name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
-        origin = f"\\* {Comment.ASKED}\n" if version.generated else ""
-        trial = bench.edited(version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")])
-        if not trial.readable and any(error.code == "syntax" for error in trial.errors):
-            raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
-        if trial.readable and len(_digest_assumptions(trial)) > len(_digest_assumptions(version)):
-            version = trial
-            names.append(name)
+    if version.module.theorems:
+        for formula in formulas:
+            taken = {"Assumption", *version.module.scope.names}
+            name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
+            origin = f"\\* {Comment.ASKED}\n" if version.generated else ""
+            trial = bench.edit(
+                version, [version.editor.before(first, f"{origin}ASSUME {name} == {formula}\n")]
+            )
+            if not trial.readable and any(error.code == "syntax" for error in trial.errors):
+                raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
+            if trial.readable and len(_digest_assumptions(trial)) > len(_digest_assumptions(version)):
+                version = trial
+                names.append(name)
     return version, names
 
 
@@ -43,7 +46,7 @@ def without_unused(bench: Workbench, version: Version, names: Sequence[str]) -> 
     cited = used_by(names_in(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem))), units)
     edits = (version.editor.remove(units[name]) for name in names if name not in cited)
     added = (f"added {version.editor.source(units[name])}, as asked" for name in names if name in cited)
-    return bench.edited(version, edits, *added)
+    return bench.edit(version, edits, *added)
 
 
 def _digest_assumptions(version: Version) -> set[str]:

@@ -23,14 +23,14 @@ from tlaverify.search.repair.statements import (
     names_in,
     new_labels,
     premises,
-    relabelled,
+    relabel_steps,
     statement_of,
     substeps,
 )
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MAX_MODELS: Final = 2
-"""The number of steps with a structured proof that a new step may copy."""
+"""The number of steps with a structured proof that a new step may copy.  Each copy is checked as a whole."""
 
 
 def add_cases(bench: Workbench, version: Version) -> Version:
@@ -94,7 +94,7 @@ def _with_case(
     best: tuple[int, Version] | None = None
     for text in dict.fromkeys(_texts(version, qed, action, actions, label)):
         edits = [editor.after(anchor, text), *editor.cite(last.proof, [name], [])]
-        trial = bench.edited(version, edits, f"{parent}: added the step {name} for the action {action.name}")
+        trial = bench.edit(version, edits, f"{parent}: added the step {name} for the action {action.name}")
         if trial.succeeds(version):
             left = len(bench.suspects(trial, f"{parent}!{name}"))
             best = (left, trial) if best is None or left < best[0] else best
@@ -109,7 +109,7 @@ def _texts(
     """Texts for the new step: first with a BY, then with copies of the proofs for similar actions."""
     editor, cases = version.editor, _cases(version, qed, actions)
 
-    def closed(one: Action) -> str:
+    def print_action(one: Action) -> str:
         return show(one.closed, ONE_LINE, names=qed.names)
 
     def similarity(other: str) -> float:
@@ -120,10 +120,14 @@ def _texts(
     def copy(other: str) -> str:
         step = cases[other]
         text = re.sub(rf'(?<![\w".]){other}\b', action.name, editor.source(step))
-        return relabelled(text, step.id.level, {step.id.label or "": label})
+        return relabel_steps(text, step.id.level, {step.id.label or "": label})
 
     ranked = sorted(cases, key=similarity, reverse=True)
-    alike = [n for n in ranked if re.sub(rf"\b{n}\b", action.name, closed(actions[n])) == closed(action)]
+    alike = [
+        n
+        for n in ranked
+        if re.sub(rf"\b{n}\b", action.name, print_action(actions[n])) == print_action(action)
+    ]
     leaves = [n for n in ranked if isinstance(cases[n].proof, ast.By)]
     yield from (copy(n) for n in [n for n in alike if n in leaves][:1])
     model = (leaves or ranked)[0]
@@ -135,7 +139,7 @@ def _texts(
     names = [editor.source(d) for d in cited.defs if names_in(d) != {model}]
     below = hidden_below(qed, [s for s in definitions_around(qed)[0] if s.name == action.name])
     names = list(dict.fromkeys([*names, *(called(s, qed.names) for s in below)]))
-    statement = _statement(editor, step, model, closed(action))
+    statement = _statement(editor, step, model, print_action(action))
     yield f"{own}. {statement}\n  BY {', '.join(facts)} DEF {', '.join(names)}".replace("BY  DEF", "BY DEF")
     yield from (copy(n) for n in [n for n in alike if n not in leaves][:_MAX_MODELS])
 

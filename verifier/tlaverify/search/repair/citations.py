@@ -25,7 +25,10 @@ from tlaverify.search.repair.statements import names_in, substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _SHARED: Final = 3
-"""If this many steps of a theorem lack the same definitions, one USE serves them all."""
+"""If this many steps of a theorem lack the same definitions, one USE serves them all.
+
+For fewer, it would not shorten the edit.
+"""
 
 _Additions = Mapping[str, Sequence[Addition]]
 """What to cite, by the id of the step."""
@@ -105,7 +108,9 @@ def _holds(
 
 def _cite_additions(bench: Workbench, version: Version, found: _Additions) -> Version:
     """The version with the additions: by one USE for each theorem if that works, else in each step."""
-    for shared in (True, False) if found else ():
+    if not found:
+        return version
+    for shared in (True, False):
         edits, changes = list[Edit](), list[str]()
         groups: dict[tuple[str, tuple[str, ...], tuple[str, ...]], list[str]] = {}
         for step, additions in found.items():
@@ -118,16 +123,17 @@ def _cite_additions(bench: Workbench, version: Version, found: _Additions) -> Ve
             if shared and len(steps) >= _SHARED and not new_facts:
                 edits += _use(version, steps, new_definitions)
                 used = True
-            for step in () if shared and len(steps) >= _SHARED and not new_facts else steps:
-                proof = version.nodes[step].proof
-                assert isinstance(proof, ast.By | ast.Obvious)
-                edits += version.editor.cite(proof, new_facts, new_definitions)
+            else:
+                for step in steps:
+                    proof = version.nodes[step].proof
+                    assert isinstance(proof, ast.By | ast.Obvious)
+                    edits += version.editor.cite(proof, new_facts, new_definitions)
             what = ", ".join(new_facts)
             if new_definitions:
                 what += " DEF " + ", ".join(new_definitions)
             where = steps[0] if len(steps) == 1 else f"{theorem}, {len(steps)} steps"
             changes.append(f"{where}: cited {what.strip()}")
-        trial = bench.edited(version, edits, *changes)
+        trial = bench.edit(version, edits, *changes)
         expected = sum(o.step not in found for o in bench.suspects(version))
         if bench.improves(version, trial) and (not used or len(bench.suspects(trial)) <= expected):
             return trial

@@ -4,21 +4,17 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.edit import Edit
 from tlaverify.check.proofs.recipe import CONTINUED, GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture, certify_module, mismatch
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.kernel.term import Level, Term, builtin
-from tlaverify.language.semantics.scope import Defined
+from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
@@ -39,11 +35,7 @@ from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.merge import with_theorem, with_units
-from tlaverify.search.repair.statements import inductions, name_of, names_in, substeps
 from tlaverify.search.repair.workbench import Version, Workbench
-
-_MIN_STEPS_FOR_USE: Final = 3
-"""An action moves to a common USE if this many steps expand it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +94,7 @@ def generate_module(bench: Workbench, report: InferReport, recipe: Recipe) -> Ge
 
 def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
     line = version.editor.offset(2)
-    version = bench.edited(version, [Edit(line, line, f"{recipe.comment()}\n")])
+    version = bench.edit(version, [Edit(line, line, f"{recipe.comment()}\n")])
     version = _list_in_header(bench, version, UNPROVED, sorted(recipe.unproved))
     return _list_in_header(bench, version, THEOREMS, _theorem_names(version))
 
@@ -164,7 +156,7 @@ def _write_from_graph(
         if version.errors:
             continue
         if recipe is not None:
-            version = _add_header(bench, _list_actions_once(bench, version) if shorten else version, recipe)
+            version = _add_header(bench, version, recipe)
         if _proves_all(bench, version, report, proofs):
             return GeneratedModule(
                 version, dict(zip(checks, outline.theorems, strict=True)), graph, outline.theorems
@@ -186,6 +178,7 @@ def _shorten(graph: ProofGraph, outline: Outline, trials: CellTrials, is_final: 
         derive_goals(graph, outline)
     drop_unreached_definitions(graph, outline, trials)
     outline.nest_facts(graph.system)
+    outline.lists_actions_once = is_final
 
 
 def _append_proofs(bench: Workbench, proofs: Mapping[str, ProofAttempt]) -> Version:
@@ -222,45 +215,6 @@ def _proves_all(
 
 def _theorem_names(version: Version) -> list[str]:
     return [u.name for u in version.editor.tree.units if isinstance(u, ast.Theorem) and u.name]
-
-
-def _list_actions_once(bench: Workbench, version: Version) -> Version:
-    """Move the actions from the DEF lists of the consecution to one USE.  A change then edits one line."""
-    editor, edits = version.editor, list[Edit]()
-    for induction in inductions(editor.tree) if version.readable else ():
-        steps = substeps(induction.consecution)
-        proofs = [(step, step.proof) for step in steps if isinstance(step.proof, ast.By)]
-        stated = names_in(*(step.body for step in steps))
-        listed = Counter(name_of(d) for _, proof in proofs for d in proof.defs)
-        actions = [
-            n
-            for n, count in listed.items()
-            if count >= _MIN_STEPS_FOR_USE and n not in stated and _is_action(version, n)
-        ]
-        if not actions or len(proofs) < len(steps):  # a QED over cases must not see the actions
-            continue
-        edits.append(
-            editor.before(
-                steps[0],
-                "\n".join(
-                    textwrap.wrap(
-                        f"<{steps[0].id.level}> USE DEF {', '.join(actions)}",
-                        WIDTH,
-                        subsequent_indent=" " * 12,
-                    )
-                ),
-            )
-        )
-        for step, proof in proofs:
-            rest = tuple(editor.source(d) for d in proof.defs if name_of(d) not in actions)
-            edits.append(editor.prove(step, ByProof(tuple(map(editor.source, proof.facts)), rest)))
-    shorter = bench.edited(version, edits) if edits else version
-    return shorter if shorter.succeeds(version) else version
-
-
-def _is_action(version: Version, name: str) -> bool:
-    entry = version.module.scope.lookup(name)
-    return isinstance(entry, Defined) and entry.info.level is Level.ACTION
 
 
 def add_theorem(
@@ -310,4 +264,4 @@ def _list_in_header(bench: Workbench, version: Version, mark: str, names: Iterab
     at = version.text.index("\n", version.text.index(f"\n{GENERATED}") + 1)
     while version.text.startswith(CONTINUED, at - 2):
         at = version.text.index("\n", at + 1)
-    return bench.edited(version, [Edit(at, at, "".join(f"\n{line}" for line in lines))])
+    return bench.edit(version, [Edit(at, at, "".join(f"\n{line}" for line in lines))])

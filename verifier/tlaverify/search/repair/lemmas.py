@@ -21,8 +21,8 @@ from tlaverify.search.repair.merge import (
     append_conjuncts,
     can_grow,
     has_steps_for_conjuncts,
-    strengthened,
-    weakened,
+    strengthen_invariant,
+    weaken_invariant,
 )
 from tlaverify.search.repair.statements import (
     Induction,
@@ -41,7 +41,10 @@ from tlaverify.search.repair.workbench import Version, Workbench
 
 _GOAL: Final = "TheoremUnderRepair"
 _STATES: Final = 3_000
-"""The states of a small instance in which a conjunct without a step of its own is evaluated."""
+"""The states of a small instance in which a conjunct without a step of its own is evaluated.
+
+A false conjunct that they miss still fails in the prover.
+"""
 
 Search: TypeAlias = Callable[[str, str, Sequence[str], bool], str | None]
 """Takes a text of the module, the name of a theorem ``Spec => []P`` in it, formulas as hints, and whether
@@ -93,7 +96,7 @@ class _InvariantRepair:
             if claim.theorem.id == home or home in used_by(names_in(claim.theorem.node), units):
                 yield claim.theorem
 
-    def _lost(self, version: Version, induction: Induction) -> set[str]:
+    def _find_lost(self, version: Version, induction: Induction) -> set[str]:
         """The conjuncts with a failing step, and those whose steps assume them, directly or not."""
         steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
         lost = {name for name, step in steps if self._fails(version, step)}
@@ -116,10 +119,10 @@ class _InvariantRepair:
         """Search for the lemmas of one theorem, unless those that it needs still hold."""
         induction = self._induction(version)
         theorem = list(self._theorems(version, induction))[number]
-        lost = self._lost(version, induction)
+        lost = self._find_lost(version, induction)
         if not lost & self._find_required(version, induction, theorem):
             return version
-        if (text := self._found(version, induction, theorem)) is None:
+        if (text := self._find_proof(version, induction, theorem)) is None:
             return version
         steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
         failing = {n for n, step in steps if self._fails(version, step)}
@@ -148,26 +151,26 @@ class _InvariantRepair:
         texts = [before.editor.source(part) for part in types if omitted & names_in(part)]
         if not texts or not (failures := self.bench.failures(version)):
             return version
-        trial = self.bench.edited(version, [append_conjuncts(version.editor, new, texts)])
+        trial = self.bench.edit(version, [append_conjuncts(version.editor, new, texts)])
         is_better = trial.succeeds(version) and len(self.bench.failures(trial)) < len(failures)
         return trial if is_better else version
 
     def _strengthen(
         self, version: Version, induction: Induction, donor: Donor, wanted: Set[str], stale: Set[str]
     ) -> Version:
-        edits, added = strengthened(version, induction, donor, wanted, stale)
+        edits, added = strengthen_invariant(version, induction, donor, wanted, stale)
         changes = [f"auxiliary invariant: added {name} to {induction.name}" for name in added]
         retyped = [donor.types.name] if donor.types is not None and donor.types.name in wanted else []
         changes += (f"auxiliary invariant: changed the types in {name}" for name in retyped)
         if renewed := sorted(stale & wanted & induction.steps(induction.consecution).keys()):
             changes.append(f"{version.id_of(induction.consecution)}: new steps for {', '.join(renewed)}")
-        stronger = self.bench.read(donor.applied(edits), (*version.changes, *changes))
+        stronger = self.bench.read(donor.apply_edits(edits), (*version.changes, *changes))
         return expand_new_definitions(self.bench, stronger, added) if stronger.succeeds(version) else version
 
     def _without_lost(self, version: Version) -> Version:
         """Drop the conjuncts that are still not proved, unless a theorem needs one of them."""
         induction = self._induction(version)
-        lost = self._lost(version, induction)
+        lost = self._find_lost(version, induction)
         stated = names_in(*(t.node.statement for t in self._theorems(version, induction)))
         if lost & stated:
             return add_citations(self.bench, version)
@@ -179,12 +182,12 @@ class _InvariantRepair:
             return version
         texts = [" ".join(version.editor.source(induction.conjuncts[i]).split()) for i in sorted(gone)]
         changes = (f"auxiliary invariant: dropped {text} from {induction.name}" for text in texts)
-        weaker = self.bench.edited(version, weakened(version, induction, gone), *changes)
+        weaker = self.bench.edit(version, weaken_invariant(version, induction, gone), *changes)
         if not weaker.generated or not weaker.succeeds(version):
             return weaker if weaker.succeeds(version) else version
         units, used = named_units(weaker.editor.tree), names_in(weaker.editor.tree) | self.protected
         unused = (units[name] for name in texts if name in units and name not in used)
-        return self.bench.edited(weaker, map(weaker.editor.remove, unused))
+        return self.bench.edit(weaker, map(weaker.editor.remove, unused))
 
     def _as_a_whole(self, version: Version, induction: Induction) -> Version:
         """Add the lemmas that a search finds, drop the conjuncts that are false, and mend the citations."""
@@ -201,7 +204,7 @@ class _InvariantRepair:
             if not self.bench.failures(version):
                 break
             induction = self._induction(version)
-            text = self._found(version, induction, list(self._theorems(version, induction))[number])
+            text = self._find_proof(version, induction, list(self._theorems(version, induction))[number])
             donor = None if text is None else Donor(version, text, induction, protected=self.protected)
             if donor is not None and donor.induction is not None:
                 inline = [c for c in induction.conjuncts if not name_of(c)]
@@ -218,7 +221,7 @@ class _InvariantRepair:
         last, statement = substeps(home)[-1].proof if substeps(home) else None, statement_of(step)
         if theorem is None or not isinstance(step, ast.Step) or not step.id.label or statement is None:
             return version
-        text = self._found(version, None, theorem) if isinstance(last, ast.By) else None
+        text = self._find_proof(version, None, theorem) if isinstance(last, ast.By) else None
         donor = None if text is None else Donor(version, text)
         if donor is None or donor.induction is None or not isinstance(last, ast.By):
             return version
@@ -229,17 +232,17 @@ class _InvariantRepair:
         else:
             at, words = editor.start(statement), f"ASSUME {stronger.name} PROVE "
         edits = [
-            editor.before(home, donor.text_of(donor.needed(lemmas)) + "\n"),
+            editor.before(home, donor.text_of(donor.list_missing_units(lemmas)) + "\n"),
             Edit(at, at, words),
             *editor.cite(last, lemmas, []),
         ]
         change = (
             f"auxiliary invariant: added {stronger.name} with its proof, which {version.id_of(step)} assumes"
         )
-        trial = self.bench.read(donor.applied(edits), (*version.changes, change))
+        trial = self.bench.read(donor.apply_edits(edits), (*version.changes, change))
         return add_citations(self.bench, trial) if trial.succeeds(version) else version
 
-    def _found(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
+    def _find_proof(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
         """A proof of the theorem.  The search starts from the module's predicates, without the invariant."""
         editor, tree = version.editor, version.editor.tree
         units = named_units(tree)

@@ -25,8 +25,8 @@ from tlaverify.search.repair.statements import (
     names_in,
     new_labels,
     operands,
-    relabelled,
-    renaming,
+    relabel_steps,
+    rename_symbols,
     substeps,
     used_by,
 )
@@ -85,7 +85,7 @@ class Donor:
                 wanted = result if result and unit is found.tree.units[-1] else name
                 names[name] = _choose_name(wanted, {*taken, *names.values(), *units.keys() - {name}})
         local = _renaming_of_locals(found, {*version.module.scope.names, *names.values()})
-        self.editor: Final = ModuleEditor(found.apply([*renaming(found, names), *local]))
+        self.editor: Final = ModuleEditor(found.apply([*rename_symbols(found, names), *local]))
         self.units: Final = named_units(self.editor.tree)
         self.new: Final = {name: unit for name, unit in self.units.items() if name not in shared}
         self.induction: Final = next(reversed(inductions(self.editor.tree)), None)
@@ -94,7 +94,7 @@ class Donor:
     def result(self) -> NamedUnit:
         return [*self.units.values()][-1]
 
-    def needed(self, names: Iterable[str]) -> list[NamedUnit]:
+    def list_missing_units(self, names: Iterable[str]) -> list[NamedUnit]:
         """The units that the module lacks, among those of the names and those that they use."""
         used = used_by(names, self.new)
         return [unit for name, unit in self.new.items() if name in used]
@@ -103,7 +103,7 @@ class Donor:
         editor = self.editor
         return "\n\n".join(editor.text[editor.start_with_comment(u) : editor.end(u)] for u in units)
 
-    def applied(self, edits: Iterable[Edit]) -> str:
+    def apply_edits(self, edits: Iterable[Edit]) -> str:
         """The module's text after the edits, with the library modules that the donor extends."""
         text = self._version.editor.apply(edits)
         wanted = (name for name, _ in self.editor.tree.extends[1:])
@@ -118,7 +118,7 @@ def _renaming_of_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]
     used = {*taken, *(o.name for o in local)}
     for name in sorted({o.name for o in local if o.name in taken}):
         used.add(new := _choose_name(name, used))
-        yield from (o.renamed(new) for o in local if o.name == name)
+        yield from (o.rename(new) for o in local if o.name == name)
 
 
 def _choose_name(name: str, taken: Set[str]) -> str:
@@ -148,7 +148,7 @@ def can_grow(induction: Induction) -> bool:
     return body is not None and bool(len(conjuncts(body)) > 1 or name_of(body))
 
 
-def strengthened(
+def strengthen_invariant(
     version: Version, into: Induction, donor: Donor, wanted: Set[str], stale: Set[str] = frozenset()
 ) -> tuple[list[Edit], list[str]]:
     """The edits that add the donor's conjuncts ``wanted`` to the invariant, and the names of the new ones.
@@ -175,7 +175,7 @@ def strengthened(
         for name, step in given.items():
             if name not in wanted or (name in own and name not in stale):
                 continue
-            text = relabelled(donor.editor.source(step), 1, mapping, anchor.id.level - 1)
+            text = relabel_steps(donor.editor.source(step), 1, mapping, anchor.id.level - 1)
             used |= names_in(step)
             if name in own:
                 pad = "\n" + " " * (own[name].span.column - 1)
@@ -187,7 +187,7 @@ def strengthened(
             else:
                 edits.append(editor.after(anchor, text))
         edits += editor.cite(last, [f"<{anchor.id.level}>{labels[n]}" for n in added if n in given], [])
-    if units := donor.needed(used):
+    if units := donor.list_missing_units(used):
         edits += _insert_units(version, donor, units, into.definition)
     if donor.types is not None and donor.types.name in wanted:
         edits.append(
@@ -228,7 +228,7 @@ def _insert_units(version: Version, donor: Donor, units: list[NamedUnit], above:
         yield version.editor.before(above, donor.text_of(rest) + "\n")
 
 
-def weakened(version: Version, induction: Induction, gone: Set[int]) -> list[Edit]:
+def weaken_invariant(version: Version, induction: Induction, gone: Set[int]) -> list[Edit]:
     """The edits that remove the conjuncts with these indices from the invariant and from its proof."""
     names = {name_of(induction.conjuncts[i]) for i in gone} - {""}
     inside = (without_lemmas(version.editor, side, names) for side in induction.sides if names)
@@ -258,18 +258,20 @@ def with_theorem(
     if (goals := wanted & names_in(donor.result)) and goals <= into.steps(into.consecution).keys():
         wanted = set()  # the property is a conjunct already
     retyped = {donor.types.name} & wanted if donor.types is not None else set()
-    edits, added = strengthened(version, into, donor, wanted, retyped)
-    earlier = {u.name for u in donor.needed(names_in(*donor.induction.sides) | wanted) if wanted}
-    rest = [u for u in donor.needed([donor.result.name or ""]) if u.name not in earlier]
+    edits, added = strengthen_invariant(version, into, donor, wanted, retyped)
+    earlier = {u.name for u in donor.list_missing_units(names_in(*donor.induction.sides) | wanted) if wanted}
+    rest = [u for u in donor.list_missing_units([donor.result.name or ""]) if u.name not in earlier]
     edits.append(editor.after(editor.tree.units[-1], "\n" + donor.text_of(rest)))
-    return donor.applied(edits), [*added, *retyped]
+    return donor.apply_edits(edits), [*added, *retyped]
 
 
 def with_units(version: Version, text: str, name: str) -> str:
     """Append the last theorem of a found proof, under this name, with all units that the module lacks."""
     donor = Donor(version, text, result=name)
-    units = donor.text_of(donor.needed([donor.result.name or ""]))
-    return donor.applied([version.editor.after(version.editor.tree.units[-1], f"\n{units}")] if units else [])
+    units = donor.text_of(donor.list_missing_units([donor.result.name or ""]))
+    return donor.apply_edits(
+        [version.editor.after(version.editor.tree.units[-1], f"\n{units}")] if units else []
+    )
 
 
 def _fixes_constants(module: ast.Module, *citing: Provable) -> bool:

@@ -32,14 +32,14 @@ from tlaverify.search.repair.statements import (
     named_units,
     names_in,
     premises,
-    renaming,
+    rename_symbols,
     used_by,
 )
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MAX_CANDIDATES: Final = 4
 _SIMILAR: Final = 0.6
-"""The least similarity (``difflib``) of two names that suggests a renaming."""
+"""The least similarity (``difflib``) of two names that suggests a renaming.  It is that library's default."""
 _IDENTIFIER: Final = re.compile(r"\w+")
 
 
@@ -225,7 +225,7 @@ class _Follower:
             if imported and new in _list_declared(roomy):
                 return version
         changes = (f"followed the renaming of {old} to {new}" for old, new in names.items())
-        after = self._bench.edited(roomy, renaming(roomy.editor, names, qualifier), *changes)
+        after = self._bench.edit(roomy, rename_symbols(roomy.editor, names, qualifier), *changes)
         return after if keeps_structure(version, after) else version
 
     def _made_room(self, version: Version, name: str, imported: bool) -> Version | None:
@@ -247,7 +247,7 @@ class _Follower:
         taken = {*_IDENTIFIER.findall(editor.text), *self._evidence.imported, *self._evidence.stated}
         new = free_name(name, taken.__contains__, "")
         change = f"renamed {name} to {new}, because the specification now uses that name"
-        after = self._bench.edited(version, (o.renamed(new) for o in own), change)
+        after = self._bench.edit(version, (o.rename(new) for o in own), change)
         return after if keeps_structure(version, after) else None
 
     def _remove_mentions(self, version: Version, usage: _Usage) -> Version | None:
@@ -279,7 +279,7 @@ class _Follower:
                 changes.append(f"removed the generated {unit.keyword} {unit.name}, which mentions {name}")
             else:
                 return None
-        smaller = self._bench.edited(version, edits, f"removed the uses of {name}, which is gone", *changes)
+        smaller = self._bench.edit(version, edits, f"removed the uses of {name}, which is gone", *changes)
         return smaller if edits else None
 
 

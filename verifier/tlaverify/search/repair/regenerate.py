@@ -34,14 +34,14 @@ def regenerate(
     units = named_units(version.editor.tree)
     support = used_by(doomed, units)
     changes = (f"{version.module.name}!{name}: new generated proof" for name in proofs)
-    trial = bench.edited(version, (version.editor.remove(units[name]) for name in doomed), *changes)
+    trial = bench.edit(version, (version.editor.remove(units[name]) for name in doomed), *changes)
     for name, text in proofs.items():
         trial = add_theorem(bench, trial, name, text, protected) if trial.readable else trial
     while trial.readable and (unused := _find_unused(trial, support - protected - proofs.keys())):
         names = (
             f"auxiliary invariant: dropped {unit.name}" for unit in unused if isinstance(unit, ast.OpDef)
         )
-        trial = bench.edited(trial, map(trial.editor.remove, unused), *names)
+        trial = bench.edit(trial, map(trial.editor.remove, unused), *names)
     return trial if proofs and trial.readable and len(bench.failures(trial)) < len(failing) else version
 
 

@@ -13,7 +13,7 @@ def without_steps(
     editor: ModuleEditor, node: Provable, doomed: Callable[[ast.Step], bool], names: Set[str] = frozenset()
 ) -> Iterator[Edit]:
     """Remove the doomed steps below the node, and all citations of these steps and of ``names``."""
-    if isinstance(node.proof, ast.By) and (gone := _citing(node.proof, names)):
+    if isinstance(node.proof, ast.By) and (gone := _find_citations(node.proof, names)):
         yield from editor.uncite(node.proof, gone)
     for step in substeps(node):
         if doomed(step):
@@ -27,7 +27,7 @@ def without_steps(
 
 def without_citations(editor: ModuleEditor, node: ast.Node, use: ast.UseHide, names: Set[str]) -> list[Edit]:
     """Remove the names from a USE or HIDE, or its step ``node`` if nothing else is left."""
-    gone = _citing(use, names)
+    gone = _find_citations(use, names)
     if len(gone) == len(use.facts) + len(use.defs):
         return [editor.remove(node)]
     return editor.uncite(use, gone) if gone else []
@@ -61,5 +61,5 @@ def without_conjuncts(editor: ModuleEditor, items: Sequence[ast.Expr], gone: Col
     return [editor.replace(at, editor.end(items[i])) for i, at in bullets.items() if at is not None]
 
 
-def _citing(proof: ast.By | ast.UseHide, names: Set[str]) -> set[int]:
+def _find_citations(proof: ast.By | ast.UseHide, names: Set[str]) -> set[int]:
     return {id(x) for x in (*proof.facts, *proof.defs) if names_in(x) & names}

@@ -55,7 +55,10 @@ from tlaverify.search.repair.workbench import Version, Workbench
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 
 _FIRST_STATES: Final = 2_000
-"""The states to explore before the whole portfolio runs on the steps that the first passes do not prove."""
+"""The states to explore before the whole portfolio runs on the steps that the first passes do not prove.
+
+They cost less than one false step.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -243,7 +246,7 @@ class _ModuleRepairer:
         protected = frozenset(protected_names(version, self._outside))
         baseline = version
 
-        def guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
+        def run_guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
             try:
                 after = repair(bench, version)
             except DiagnosticError as error:
@@ -257,13 +260,13 @@ class _ModuleRepairer:
 
         structural = (add_cases, expand_new_definitions)
         for repair in reversed(structural) if version.generated else structural:
-            version = guarded(repair) if bench.suspects(version) else version
+            version = run_guarded(repair) if bench.suspects(version) else version
         asked = self._options.assumed if bench.suspects(version) or version.generated else ()
         version, assumptions = with_assumptions(bench, version, asked)
         self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
         if bench.suspects(version):
             self._refute(version, _FIRST_STATES, [o.step for o in bench.suspects(version)])
-        version = guarded(add_citations) if bench.suspects(version) else version
+        version = run_guarded(add_citations) if bench.suspects(version) else version
         if bench.failures(version):
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
@@ -277,8 +280,10 @@ class _ModuleRepairer:
                 ),
             )
             for search in searches:
-                version = guarded(search) if bench.failures(version) else version
-        version = guarded(lambda _, v: self._with_new_checks(v, protected)) if version.generated else version
+                version = run_guarded(search) if bench.failures(version) else version
+        version = (
+            run_guarded(lambda _, v: self._with_new_checks(v, protected)) if version.generated else version
+        )
         return without_unused(bench, version, assumptions)
 
     def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:

@@ -30,7 +30,7 @@ class Occurrence:
     binder: int | None
     qualifier: str = ""
 
-    def renamed(self, new: str) -> Edit:
+    def rename(self, new: str) -> Edit:
         return Edit(self.start, self.start + len(self.name), new)
 
 

@@ -106,24 +106,24 @@ def last_named(steps: Iterable[ast.Step]) -> ast.Step:
     return [s for s in steps if s.id.label and not isinstance(s.body, ast.Qed)][-1]
 
 
-def relabelled(text: str, level: int, labels: Mapping[str, str], deeper: int = 0) -> str:
+def relabel_steps(text: str, level: int, labels: Mapping[str, str], deeper: int = 0) -> str:
     """The text of steps with other labels at ``level``, and with all levels from there on raised."""
 
-    def moved(found: re.Match[str]) -> str:
+    def move(found: re.Match[str]) -> str:
         own = int(found[1])
         label = labels.get(found[2], found[2]) if own == level else found[2]
         return f"<{own + deeper if own >= level else own}>{label}"
 
-    return re.sub(r"(?<!<)<(\d+)>(\w*)", moved, text)
+    return re.sub(r"(?<!<)<(\d+)>(\w*)", move, text)
 
 
-def renaming(editor: ModuleEditor, names: Mapping[str, str], qualifier: str = "") -> Iterator[Edit]:
+def rename_symbols(editor: ModuleEditor, names: Mapping[str, str], qualifier: str = "") -> Iterator[Edit]:
     """The edits that rename symbols of the module's level, or of the instance ``qualifier``, such as ``I!``.
 
     Bound variables keep their names.
     """
     free = (o for o in occurrences(editor) if o.binder is None and o.qualifier == qualifier)
-    yield from (o.renamed(names[o.name]) for o in free if o.name in names)
+    yield from (o.rename(names[o.name]) for o in free if o.name in names)
     yield from () if qualifier else editor.rename_in_comments(names)
 
 

@@ -15,10 +15,11 @@ from tlaverify.search.repair.removal import without_steps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _STEP_SECONDS: Final = 10.0
-"""Nominal seconds of solver work for each step."""
+"""Nominal seconds of solver work for each step.  Several steps may be open, and some of them false."""
 _MAX_FAILED_SEARCHES: Final = 3
 """A failed search uses its whole budget, and several failures suggest a missing lemma."""
 _DEPTH: Final = 3
+"""One level less than for a whole theorem, because a step is a part of a proof already."""
 
 
 def remove_needless_steps(bench: Workbench, version: Version) -> Version:
@@ -29,7 +30,7 @@ def remove_needless_steps(bench: Workbench, version: Version) -> Version:
             continue
         if isinstance(step.body, ast.Assertion | ast.CaseStep):
             edits = without_steps(version.editor, parent, lambda s, step=step: s is step)  # type: ignore[misc]
-            trial = bench.edited(version, edits, f"{name}: removed, because it fails and nothing needs it")
+            trial = bench.edit(version, edits, f"{name}: removed, because it fails and nothing needs it")
             whole = trial.readable and not bench.suspects(trial, name.rpartition("!")[0])
             version = trial if whole and bench.improves(version, trial) else version
     return version
@@ -59,7 +60,7 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
                 watch=lambda step: bench.status(f"looking for a proof of {step}"),
             )
             if found is not None:
-                trial = bench.edited(version, [version.editor.prove(node, found)], f"{name}: new proof")
+                trial = bench.edit(version, [version.editor.prove(node, found)], f"{name}: new proof")
                 if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.failures(trial)):
                     version = trial
         misses += version is before

@@ -124,7 +124,7 @@ class Workbench:
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
         return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))
 
-    def edited(self, version: Version, edits: Iterable[Edit], *changes: str) -> Version:
+    def edit(self, version: Version, edits: Iterable[Edit], *changes: str) -> Version:
         return self.read(version.editor.apply(edits), (*version.changes, *changes))
 
     def learn(self, obligations: Sequence[Obligation], results: Sequence[Result]) -> None:

@@ -93,14 +93,14 @@ class Lemma:
         for i in order:
             blocks.setdefault(names[i], []).append(i)
 
-        def renamed(arrangement: tuple[tuple[int, ...], ...]) -> tuple[Any, ...]:
+        def rename(arrangement: tuple[tuple[int, ...], ...]) -> tuple[Any, ...]:
             to = {old: new for new, old in enumerate(v for block in arrangement for v in block)}
             literals = ((x.atom.index, tuple(to[v] for v in x.variables), x.positive) for x in self.literals)
             sides = ((g.relation, [to[g.left], to[g.right]]) for g in self.guards)
             guards = ((relation, *(sorted(both) if relation == "#" else both)) for relation, both in sides)
             return tuple(sorted(literals)), tuple(sorted(guards))
 
-        best = min(map(renamed, product(*(permutations(b) for b in blocks.values()))))
+        best = min(map(rename, product(*(permutations(b) for b in blocks.values()))))
         return (tuple(repr(self.sorts[i]) for i in order), *best)
 
     @property

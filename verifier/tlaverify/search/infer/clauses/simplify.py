@@ -45,13 +45,13 @@ def simplified(lemma: Term, types: Sequence[Term] = (), fewer_variables: bool = 
     given, shown = [*map(_positive, without_implied(given))], [*map(_positive, shown)]
     if fewer_variables:
         bounds, given = _over_records(bounds, given)
-    for bound in tuple(bounds) if fewer_variables else ():
-        symbol = bound.symbol
-        is_in_domain = any(b.domain and symbol in b.domain.free for b in bounds)
-        if not is_in_domain and (value := _decisive_value(bound, given, shown)) is not None:
-            given, shown = ([substitute(t, {symbol: value}) for t in side] for side in (given, shown))
-            given = [t for t in given if not (is_builtin_of(t, ("=", "<=")) and t.args[0] == t.args[1])]
-            bounds.remove(bound)
+        for bound in tuple(bounds):
+            symbol = bound.symbol
+            is_in_domain = any(b.domain and symbol in b.domain.free for b in bounds)
+            if not is_in_domain and (value := _decisive_value(bound, given, shown)) is not None:
+                given, shown = ([substitute(t, {symbol: value}) for t in side] for side in (given, shown))
+                given = [t for t in given if not (is_builtin_of(t, ("=", "<=")) and t.args[0] == t.args[1])]
+                bounds.remove(bound)
     given, shown = _with_conditions_first(_with_equations(given), shown)
     given, shown = ([_with_other_label(t, types) for t in side] for side in (given, shown))
     body = builtin("=>", conjunction(given), disjunction(shown)) if given else disjunction(shown)

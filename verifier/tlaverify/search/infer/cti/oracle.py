@@ -32,9 +32,12 @@ from tlaverify.search.infer.samples.sample import Sample, ones
 from tlaverify.solvers.minimal import minimal
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
-"""The shares of the circuit's inputs that are true in random states."""
+"""The shares of the circuit's inputs that are true in random states.
+
+Some literals differ only in nearly empty or nearly full sets.
+"""
 _RANDOM_STATES: Final = 600
-"""The number of random states in which literals are compared."""
+"""The number of random states in which literals are compared.  With too few, rare literals look equal."""
 
 
 class Consecution(Enum):
@@ -149,21 +152,21 @@ class CtiOracle:
             self._step.grounder.allow(self._steps)
         return self._escapes
 
-    def _escaping(self, variable: Symbol) -> dict[Term, Lit]:
+    def _encode_escapes(self, variable: Symbol) -> dict[Term, Lit]:
         """For each action, the literal that says that it assigns a value outside the variable's type."""
         return {action: own.escapes.get(variable, FALSE) for action, own in self._with_escapes().items()}
 
-    def _breaking(self, target: Lemma | None, action: Term | None) -> list[Lit]:
+    def _encode_violation(self, target: Lemma | None, action: Term | None) -> list[Lit]:
         """The inputs that say that a step of the action falsifies the target."""
 
-        def taken(cases: Mapping[Term, Lit]) -> Lit:
+        def encode_step(cases: Mapping[Term, Lit]) -> Lit:
             return self._input(cases[action] if action else self._step.circuit.or_(cases.values()))
 
         if isinstance(target, TypeLemma):
-            return [taken(self._escaping(target.variable))]
+            return [encode_step(self._encode_escapes(target.variable))]
         fails = self._input(self._goal_fails if target is None else self._fails[target])
         if self.escaping:
-            return [fails, taken({a: own.possible for a, own in self._with_escapes().items()})]
+            return [fails, encode_step({a: own.possible for a, own in self._with_escapes().items()})]
         return [fails, self._actions[action]]
 
     def implies(self, lemma: Lemma, other: Lemma) -> bool:
@@ -183,7 +186,7 @@ class CtiOracle:
 
     def escaping_action(self, cti: CTI) -> Term | None:
         """The action of a CTI for a type; None for other CTIs."""
-        cases = self._escaping(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
+        cases = self._encode_escapes(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
         return next((action for action, lit in cases.items() if self._step.holds(lit, cti.model)), None)
 
     def check(
@@ -202,7 +205,7 @@ class CtiOracle:
                 self._install(lemma)
         self.work += self.size
         switches = {self._assume[x]: x for x in lemmas}
-        denied, *step = self._breaking(target, action)
+        denied, *step = self._encode_violation(target, action)
         assumed = [denied, *switches, *step, *self._goal * goal]
         answer = self._solver.satisfiable(assumed, sparse=True)
         if answer is not False:
@@ -240,7 +243,7 @@ class CtiOracle:
         """
         if isinstance(cti.target, TypeLemma):
             action = self.escaping_action(cti)
-            return self._switch(-self._escaping(cti.target.variable)[action]) if action else None
+            return self._switch(-self._encode_escapes(cti.target.variable)[action]) if action else None
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
@@ -363,7 +366,7 @@ class CtiOracle:
         shares = (share for share in _SHARES for _ in range(count // len(_SHARES)))
         return [self._state(self._step.any_state(partial(_chance, choose, share))) for share in shares]
 
-    def breaking(self, cti: CTI, formula: Term) -> str:
+    def find_breaking_action(self, cti: CTI, formula: Term) -> str:
         """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
         instance, state = self.sample.instance, cti.before
         if escaping := self.escaping_action(cti):

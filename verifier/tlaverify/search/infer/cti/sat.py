@@ -15,7 +15,7 @@ from tlaverify.kernel.meter import Operation, charge
 _MAX_CONFLICTS: Final = 5_000
 """The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
 _MAX_CALLS: Final = 6
-"""The number of calls after which a query counts as unknown."""
+"""The number of calls after which a query counts as unknown.  One hard query must not use up the budget."""
 
 
 class SatSolver:

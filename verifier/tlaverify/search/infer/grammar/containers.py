@@ -20,7 +20,10 @@ from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _MAX_FIELDS: Final = 2
-"""The number of fields, apart from tags, in an atom about some element."""
+"""The number of fields, apart from tags, in an atom about some element.
+
+Each field adds a parameter, which multiplies the ground instances.
+"""
 
 
 def formulas_of_optional_values(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
@@ -103,7 +106,9 @@ def _projections(
             elif not part.parameters and not is_builtin(found, "Seq"):
                 value, parameters = structure.variable(own)
                 fields.append((builtin("=", part.term, value), parameters))
-        for size in range(0 if tags else 1, _MAX_FIELDS + 1) if len(fields) >= min_fields else ():
+        if len(fields) < min_fields:
+            continue
+        for size in range(0 if tags else 1, _MAX_FIELDS + 1):
             for chosen in combinations(fields, size):
                 body = conjunction([*tags, *(equation for equation, _ in chosen)])
                 yield Template(

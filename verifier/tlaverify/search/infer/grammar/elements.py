@@ -19,7 +19,7 @@ from tlaverify.search.infer.problem.atoms import Template, read_off
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _MAX_CHOSEN: Final = 2
-"""The largest number of existential variables in an atom."""
+"""The largest number of existential variables in an atom.  Its circuit grows exponentially with them."""
 
 
 def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
@@ -38,7 +38,9 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
             used = _find_used_bounds(
                 term, tuple(Bound(s, d) for s, d in sorts.items() if variables_in(d, definitions))
             )
-            for comparison in _both_ways(term) if len(used) <= _MAX_CHOSEN else ():
+            if len(used) > _MAX_CHOSEN:
+                continue
+            for comparison in _both_ways(term):
                 yield from read_off(exists(used, comparison), sorts, definitions)
 
 

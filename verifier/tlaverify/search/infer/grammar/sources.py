@@ -89,7 +89,7 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "computed-numbers": lambda c: formulas_of_numbers(c.system, c.texts, c.types),
     "numerals": _numerals,
     "linear-equations": lambda c: formulas_of_equations(
-        c.system, c.types, c.problem.searched, lambda: [*c.samples, *c.instances.resized()]
+        c.system, c.types, c.problem.searched, lambda: [*c.samples, *c.instances.sample_other_sizes()]
     ),
     "elements": lambda c: formulas_of_elements(c.system, c.texts),
     "elements-that-are-functions": lambda c: (
@@ -102,9 +102,9 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "queue-ends": lambda c: containers.formulas_of_queue_ends(c.structure, c.types),
     "projections": lambda c: containers.formulas_of_projections(c.structure, c.types),
     "quorum-members": lambda c: formulas_of_families(c.indexed, families_in(c.instance), c.instance),
-    "quantified": lambda c: _keep_bounded(c, tiers.quantified(c.table.varying())),
+    "quantified": lambda c: _keep_bounded(c, tiers.quantify_atoms(c.table.list_varying())),
     "pairs-in-quorums": lambda c: _keep_bounded(
-        c, tiers.pairs(c.table.varying(), declared_families(c.instance), True)
+        c, tiers.pairs(c.table.list_varying(), declared_families(c.instance), True)
     ),
-    "pairs": lambda c: _keep_bounded(c, tiers.pairs(c.table.varying(), {}, False)),
+    "pairs": lambda c: _keep_bounded(c, tiers.pairs(c.table.list_varying(), {}, False)),
 }

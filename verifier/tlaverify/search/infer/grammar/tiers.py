@@ -36,7 +36,7 @@ def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
     return not wide and is_bounded(term.body, infinite)
 
 
-def quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
+def quantify_atoms(atoms: Sequence[Atom]) -> Iterator[Template]:
     """Each atom with some of its parameters quantified."""
     for atom in atoms:
         bounds = _bounds(atom)

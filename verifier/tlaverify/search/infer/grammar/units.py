@@ -108,15 +108,15 @@ class AbstractTypes:
         """Return a private copy of the unifier, and the numeric sorts in it."""
         copies: dict[Sort, Sort] = {}
 
-        def copied(sort: Sort) -> Sort:
+        def copy_sort(sort: Sort) -> Sort:
             if sort.representative not in copies:
                 new = copies[sort.representative] = Sort(sort.representative.shape)
-                new.parts = tuple(map(copied, sort.representative.parts))
-                new.fields = {name: copied(field) for name, field in sort.representative.fields.items()}
+                new.parts = tuple(map(copy_sort, sort.representative.parts))
+                new.fields = {name: copy_sort(field) for name, field in sort.representative.fields.items()}
             return copies[sort.representative]
 
         unifier = _Unifier(self._problem.system)
-        unifier.index = copied(self._known.index)
+        unifier.index = copy_sort(self._known.index)
         for variable in self._problem.system.variables:
-            unifier.of(variable).unify(copied(self._known.of(variable)))
+            unifier.of(variable).unify(copy_sort(self._known.of(variable)))
         return unifier, [s for s in copies.values() if s.shape == "integer"]

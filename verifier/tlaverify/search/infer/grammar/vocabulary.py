@@ -17,10 +17,13 @@ from tlaverify.search.infer.samples.columns import UNDEFINED, Columns
 from tlaverify.search.infer.samples.sample import Sample
 
 _ALONE: Final = 99
-"""The tier of atoms that clauses do not combine with others."""
+"""The tier of atoms that clauses do not combine with others.  It lies above all real tiers."""
 _MAX_CONDITIONS: Final = 2
 _MAX_GROUND: Final = (15, 15, 22.5, 22.5)
-"""The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom."""
+"""The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom.
+
+Each is evaluated in every state, and the later tiers need room of their own.
+"""
 
 
 class AtomTable:
@@ -98,7 +101,7 @@ class AtomTable:
                 for sample in self._samples:
                     sample.extend([atom])
 
-    def varying(self) -> list[Atom]:
+    def list_varying(self) -> list[Atom]:
         """The atoms that are true in some reachable states and false in others.
 
         A single lemma states the value of any other atom.

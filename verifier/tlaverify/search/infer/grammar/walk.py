@@ -46,8 +46,9 @@ def walk(
             taken = {s.name for t in (term, *sorts.values()) for s in t.free}
             bounds, body = open_bind(term, lambda s: placeholder(free_name(s.name, taken.__contains__, "$")))
             inner = {b.symbol: b.domain for b in bounds if b.domain is not None}
-            for domain in inner.values() if domains else ():
-                yield from visit(domain, sorts)
+            if domains:
+                for domain in inner.values():
+                    yield from visit(domain, sorts)
             outer = {s: d for s, d in sorts.items() if all(s != b.symbol for b in bounds)}
             yield from visit(body, outer | inner)
 

@@ -22,9 +22,12 @@ Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
 state; None if there is no such state."""
 
 _LOOKED_AT: Final = 10
-"""The number of uncovered states that are compared to find a close one."""
+"""The number of uncovered states that are compared to find a close one.
+
+Comparing all would cost more than the better choice saves.
+"""
 _MAX_NODES: Final = 40_000
-"""The largest number of nodes in one search tree."""
+"""The largest number of nodes in one search tree.  Without a solution, the tree is exponential."""
 
 
 class NoMoreCovers(Exception):

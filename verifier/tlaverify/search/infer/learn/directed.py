@@ -17,9 +17,15 @@ from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.samples.sample import Sample, ones
 
 _TARGETS: Final = 4
-"""The number of ground instances of the lemma that are aimed at."""
+"""The number of ground instances of the lemma that are aimed at.
+
+Each needs a search, and most are symmetric.
+"""
 _STATES: Final = 150
-"""The search for one ground instance stops once it has seen this many states."""
+"""The search for one ground instance stops once it has seen this many states.
+
+For a true lemma, it would never end.
+"""
 
 
 def violating_state(lemma: Lemma, sample: Sample) -> State | None:

@@ -17,7 +17,10 @@ from tlaverify.search.infer.samples.sample import Sample, ones
 
 _MAX_VARIABLES: Final = 5
 _MAX_RELATED: Final = 12
-"""For each constant relation, at most this many tuples of a lemma's elements are tried as its arguments."""
+"""For each constant relation, at most this many tuples of a lemma's elements are tried as its arguments.
+
+The ground instances of a lemma grow exponentially with its variables.
+"""
 
 
 class Generaliser:

@@ -34,7 +34,7 @@ def reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> l
             others = [x for x in needs if x != lemma]
             for oracle in oracles:
                 if cti := oracle.counterexample((*own, *others), target):
-                    action = oracle.breaking(cti, goal if target is None else statement(target))
+                    action = oracle.find_breaking_action(cti, goal if target is None else statement(target))
                     out.append(Reason(lemma, TYPES if isinstance(target, TypeLemma) else target, action))
                     break
     return list(dict.fromkeys(out))

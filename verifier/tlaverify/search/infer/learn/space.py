@@ -19,7 +19,10 @@ from tlaverify.search.infer.samples.instances import Instances
 from tlaverify.search.infer.samples.sample import Sample
 
 _TRIAL_STATES: Final = 200
-"""The number of random states in which two atoms must agree to count as equivalent."""
+"""The number of random states in which two atoms must agree to count as equivalent.
+
+With too few, a useful atom is dropped.
+"""
 
 
 class SynthesisSpace:
@@ -66,13 +69,13 @@ class SynthesisSpace:
                 continue
             with suppress(*TOO_LARGE):
                 oracles.append(self.oracle(problem, sample, further if oracles else first))
-        for sample in () if oracles else instances.shrinking():
+        if oracles:
+            return oracles
+        for sample in instances.sample_ever_smaller():
             with suppress(*TOO_LARGE):
                 return [self.oracle(problem, sample, first)]
-        if not oracles:
-            self._refusal = self._refusal or refusal(problem, samples[-1], first)
-            raise self._refusal
-        return oracles
+        self._refusal = self._refusal or refusal(problem, samples[-1], first)
+        raise self._refusal
 
     def grammar(
         self, instances: Instances, oracles: Sequence[CtiOracle], on_stage: Callable[[str], None]

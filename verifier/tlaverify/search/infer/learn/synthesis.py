@@ -42,11 +42,17 @@ from tlaverify.search.infer.samples.sample import Sample
 _PRUNE_FROM: Final = 6
 """The number of lemmas at which unneeded ones are first removed; later, after every third new one."""
 _MAX_ROUNDS_FACTOR: Final = 3
-"""Cheap rounds extend a turn to at most this multiple of its rounds."""
+"""Cheap rounds extend a turn to at most this multiple of its rounds.
+
+A learner that needs more is probably enumerating special cases.
+"""
 _MAX_TESTED: Final = 15
-"""The number of candidates for one CTI that are tested for being inductive."""
+"""The number of candidates for one CTI that are tested for being inductive.  Each test is a SAT query."""
 _MAX_TEST_INSTANCES: Final = 700
-"""A new test instance is skipped if one atom of the invariant has more ground instances in it."""
+"""A new test instance is skipped if one atom of the invariant has more ground instances in it.
+
+Its circuit would cost more than the proof.
+"""
 
 
 class Stop(Enum):

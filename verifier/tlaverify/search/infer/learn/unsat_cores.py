@@ -25,16 +25,22 @@ from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.samples.sample import Sample, ones
 
 _TRIES: Final = 2
-"""The number of cores that are looked for among the same atoms."""
+"""The number of cores that are looked for among the same atoms.
+
+The first is often not the shortest, but each costs many queries.
+"""
 _MAX_CORE_LITERALS: Final = 12
-"""The largest number of literals in a core."""
+"""The largest number of literals in a core.  A larger one seldom shrinks to a clause."""
 _MAX_LITERALS: Final = 7
-"""The largest number of literals in a clause."""
+"""The largest number of literals in a clause.  A longer one usually describes a single state."""
 _MAX_VARIABLES: Final = 5
 _SHORT: Final = 2
-"""The number of literals with which a clause is short enough to look for no other."""
+"""The number of literals with which a clause is short enough to look for no other.
+
+Hardly any lemma is shorter.
+"""
 _MAX_CLAUSES: Final = 8
-"""The number of clauses from which lemmas are made."""
+"""The number of clauses from which lemmas are made.  Each is evaluated in all samples."""
 
 
 @dataclass(frozen=True, kw_only=True)

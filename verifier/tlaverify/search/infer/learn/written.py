@@ -31,7 +31,7 @@ from tlaverify.search.infer.samples.instances import Instances
 from tlaverify.search.infer.samples.sample import Sample
 
 _MAX_PREDICATES: Final = 60
-"""The largest number of predicates to try."""
+"""The largest number of predicates to try.  Each is evaluated in all samples, and gets a circuit."""
 _ANSWERS: Final = 100
 """How often the evaluator may be asked about one predicate.  It can need 0.1 s for a state."""
 _FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")

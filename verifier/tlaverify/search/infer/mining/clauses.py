@@ -37,17 +37,21 @@ _ROWS_PER_STATE: Final = 3
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
 _FIRST_ROWS: Final = 60
 _MAX_NODES: Final = 60_000
-"""The largest number of cubes that one search in one scope visits."""
+"""The largest number of cubes that one search in one scope visits.
+
+Their number is exponential in the length of a clause.
+"""
 _LEAST_SHARE: Final = 0.25
-"""A cube must hold in this share of the given states."""
+"""A cube must hold in this share of the given states.  Otherwise one action would need many lemmas."""
 _ENOUGH: Final = 0.9
-"""If a clause excludes this share of them, no longer clause is sought."""
+"""If a clause excludes this share of them, no longer clause is sought.  A longer one could gain little."""
 _ENOUGH_IF_SHORT: Final = 0.6
 """The same for clauses of three literals, among which some always fit by chance."""
 _MANY_STATES: Final = 8
 """A clause may exclude fewer states by chance, so then all short clauses are compared."""
 _MAX_REFUTED: Final = 12
 _MAX_RESULTS: Final = 6
+"""Each candidate is evaluated in all reachable states, so only the best few are tested."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -253,7 +257,7 @@ class ClauseMiner:
         self._vocabulary, self._evidence, self._tests = vocabulary, evidence, tests
         self._tables: dict[Scope, _Table] = {}
 
-    def excluding(
+    def find_excluding(
         self, states: Sequence[tuple[Walks, State]], variables: set[Symbol], banned: Container[Term]
     ) -> list[Term]:
         """Clauses about these variables that exclude as many of the states as possible, the best first."""

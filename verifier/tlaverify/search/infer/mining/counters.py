@@ -16,7 +16,7 @@ from tlaverify.search.infer.mining.walks import Walks
 _MAX_LABELS: Final = 3
 _MAX_SUMS: Final = 15
 _STRIDE: Final = 10
-"""An equation is guessed from every tenth state."""
+"""An equation is guessed from every tenth state.  Neighbours in a walk differ little."""
 
 
 def _counters(paths: Paths) -> Iterator[Term]:

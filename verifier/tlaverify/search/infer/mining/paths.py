@@ -33,7 +33,10 @@ from tlaverify.search.infer.problem.types import widen
 
 _MAX_DEPTH: Final = 5
 _MAX_VALUES: Final = 600
-"""The number of values from which the shape of one path is read."""
+"""The number of values from which the shape of one path is read.
+
+The shape is only a guess, which is tested later.
+"""
 _MAX_TUPLE: Final = 4
 """A longer value of fixed length is more likely an array than a tuple with different parts."""
 
@@ -56,14 +59,14 @@ class Path:
     shape: Term | None = None
     parts: list[Path] = field(default_factory=list)
 
-    def closed(self, formula: Term, *guards: Term) -> Term:
+    def quantify(self, formula: Term, *guards: Term) -> Term:
         """The claim that the formula holds wherever the path has a value."""
         conditions = (*self.guards, *guards)
         return close(self.scope, builtin("=>", conjunction(conditions), formula) if conditions else formula)
 
     def type_facts(self) -> list[Term]:
         r"""``term \in T`` for ever larger types T."""
-        return [self.closed(builtin("\\in", self.term, type_)) for type_ in self.types]
+        return [self.quantify(builtin("\\in", self.term, type_)) for type_ in self.types]
 
     def descendants(self) -> Iterator[Path]:
         yield self
@@ -139,7 +142,7 @@ class Paths:
             ]
         else:
             shape, path.parts = self._function_parts(inner, tables, depth + 1)
-            path.shape = None if shape is None else inner.closed(shape)
+            path.shape = None if shape is None else inner.quantify(shape)
         return path
 
     def _absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
@@ -164,7 +167,7 @@ class Paths:
                 builtin("APPLY", term, argument), (*path.scope, *bounds), path.guards, values, depth
             )
 
-        def fixed(key: str | int, *guards: Term) -> Path:
+        def apply_to(key: str | int, *guards: Term) -> Path:
             argument = Str(key) if isinstance(key, str) else Num(key)
             values = ((n, table[key]) for n, table in tables if key in table)
             return self._path(
@@ -180,12 +183,12 @@ class Paths:
         if all(table and all(isinstance(k, str) for k in table) for _, table in tables):
             fields = sorted({str(name) for _, table in tables for name in table})
             if same:
-                return builtin("=", domain, builtin("{}", *map(Str, fields))), [fixed(f) for f in fields]
-            return None, [fixed(name, builtin("\\in", Str(name), domain)) for name in fields]
+                return builtin("=", domain, builtin("{}", *map(Str, fields))), [apply_to(f) for f in fields]
+            return None, [apply_to(name, builtin("\\in", Str(name), domain)) for name in fields]
         if all(set(table) == set(range(1, len(table) + 1)) for _, table in tables):
             if same and 2 <= (length := len(tables[0][1])) <= _MAX_TUPLE:
                 indices = builtin("..", Num(1), Num(length))
-                return builtin("=", domain, indices), [fixed(i + 1) for i in range(length)]
+                return builtin("=", domain, indices), [apply_to(i + 1) for i in range(length)]
             index = self.variable("i", domain)
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
             return builtin("\\in", term, builtin("Seq", elements)), [at(ref(index.symbol), values, index)]

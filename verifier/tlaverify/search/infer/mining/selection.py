@@ -20,7 +20,10 @@ from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 TRIES: Final = 600
-"""The states that are spliced for each new conjunct."""
+"""The states that are spliced for each new conjunct.
+
+With fewer, the slower prover must find the rare counterexamples.
+"""
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 _MAX_SECONDS: Final = 15.0
@@ -30,11 +33,20 @@ _MAX_DROPPED: Final = 5
 _MAX_SUPPORT: Final = 5
 """A mined lemma that needs more lemmas than this is usually false in a state that no walk has reached."""
 _GROUP: Final = 20
-"""The number of counterexamples against which candidates are compared."""
+"""The number of counterexamples against which candidates are compared.
+
+Against a single one, many clauses fit by chance.
+"""
 _MAX_TRIALS: Final = 5
-"""The lemmas that are tried in a row against the counterexamples of one action."""
+"""The lemmas that are tried in a row against the counterexamples of one action.
+
+Each may start a search for its own support.
+"""
 _CLOSE_SECOND: Final = 0.9
-"""A candidate that excludes this share of what the best one excludes is as good."""
+"""A candidate that excludes this share of what the best one excludes is as good.
+
+The counterexamples are only a sample.
+"""
 
 
 class Mine:
@@ -273,9 +285,9 @@ class FactSelection:
         counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
         if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
-            counts |= count([*mine.clauses.excluding(states, causes, self.banned), *mine.equations])
+            counts |= count([*mine.clauses.find_excluding(states, causes, self.banned), *mine.equations])
         if not any(counts.values()):
-            counts |= count(mine.clauses.excluding(states, set(mine.system.variables), self.banned))
+            counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None
         best = _leaders(count(_leaders(counts), seen))

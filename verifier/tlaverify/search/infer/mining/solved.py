@@ -21,6 +21,7 @@ _SCOPES: Final = (QUICK[0], QUICK[-2])
 _BUDGET: Final = 2_000_000
 """Z3's resource units for one scope, about half a second."""
 _STATES: Final = 200
+"""These states only supply values for splicing, so a short walk suffices."""
 
 
 def solve_counterexample(

@@ -20,13 +20,19 @@ from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 _SECONDS_PER_TRY: Final = 0.001
-"""Splicing ends early if the states are slower than this on average."""
+"""Splicing ends early if the states are slower than this on average.
+
+A model with costly actions would leave the prover no budget.
+"""
 _MAX_CHANGES: Final = 30
-"""The random changes that are tried on a counterexample."""
+"""The random changes that are tried on a counterexample.  Each evaluates the invariant again."""
 _MAX_POOL: Final = 2_500
 """Older states leave the pool, because each new lemma is evaluated in all of it."""
 _MAX_SUCCESSORS: Final = 25
-"""The number of successors of one action that are kept."""
+"""The number of successors of one action that are kept.
+
+An action that picks a subset has exponentially many.
+"""
 
 
 @dataclass(eq=False)

@@ -33,7 +33,10 @@ FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
 
 _STATES: Final = 700
 _SECONDS: Final = 0.6
-"""The walks in one instance end at this number of states or of nominal seconds."""
+"""The walks in one instance end at this number of states or of nominal seconds.
+
+There are several instances, and each candidate is evaluated in all their states.
+"""
 _WALK_STEPS: Final = (20, 40, 80, 120)
 """Short walks find the corner cases of small values, and long ones reach late phases."""
 _BIASES: Final = (1, 2, 3, 7)
@@ -42,7 +45,7 @@ _ITERATIONS: Final = 20_000
 _ANSWERS: Final = 20
 """The limits for one evaluation: iterations of generated code, and questions to the slow evaluator."""
 _REACH: Final = 5
-"""A quantifier over Nat tries this many numbers."""
+"""A quantifier over Nat tries this many numbers.  Nested quantifiers multiply the cost."""
 _SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2, 3, 5)))
 """For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn."""
 _LARGER: Final = ((2, 7), (5, 3), (12, 12))

@@ -39,7 +39,10 @@ T = TypeVar("T")
 
 _SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<=", "\\in", "\\subseteq")
 _MAX_SET_ELEMENTS: Final = 32
-"""The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
+"""The largest number of elements for which a quantifier over a set in the state works on bit vectors.
+
+The body is evaluated once for each possible element.
+"""
 UNDEFINED: Final = (
     TypeError,
     KeyError,
@@ -118,7 +121,7 @@ class Columns:
             found = [(0, self.all)]
         if any(undefined & self.all for _, undefined in found):  # the whole can have a value nevertheless
             holds = self._instance.predicate(atom.term, atom.parameters)
-            states = self._differing(atom.term)
+            states = self._group_states(atom.term)
             self._instance.count_calls(holds, len(states) * len(rows))
             return [sum(bits for state, bits in states if holds(state, *row)) for row in rows]
         return [true & self.all for true, _ in found]
@@ -150,13 +153,13 @@ class Columns:
             join = _JOINED[term.op.name]
             first, *others = [self._formula(a, slots, depth) for a in term.args]
 
-            def joined(row: Elements) -> Bits:
+            def combine(row: Elements) -> Bits:
                 out = first(row)
                 for other in others:
                     out = join(out, other(row))
                 return out
 
-            return joined
+            return combine
         return self._per_state(term, slots)
 
     def _compile_quantifier(self, term: Term, names: Sequence[Symbol]) -> Column:
@@ -169,13 +172,13 @@ class Columns:
         some = term.binder is Binder.EXISTS
         join, none = (_or, (0, 0)) if some else (_and, (self.all, 0))
 
-        def quantified(row: Elements) -> Bits:
+        def quantify(row: Elements) -> Bits:
             out = none
             for values in product(*(r(row) for r in ranges)):
                 out = join(out, body(row + values))
             return out
 
-        return quantified
+        return quantify
 
     def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
         """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
@@ -183,7 +186,7 @@ class Columns:
         own, asked = [s for s in slots if s in domain.free], self._per_state(term, slots)
         some = term.binder is Binder.EXISTS
 
-        def quantified(row: Elements) -> Bits:
+        def quantify(row: Elements) -> Bits:
             elements = self._few_elements(domain, own, tuple(row[slots[s]] for s in own))
             if elements is None:
                 return asked(row)
@@ -193,7 +196,7 @@ class Columns:
                 out = _or(out, _and((inside, 0), holds if some else _not(holds)))
             return out if some else _not(out)
 
-        return quantified
+        return quantify
 
     def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
         """Map each value to the states whose set contains it. Returns None for large or undefined sets."""
@@ -202,7 +205,7 @@ class Columns:
             self._few[key], found = None, dict[Any, int]()
             with suppress(*UNDEFINED):
                 members = self._instance.members(domain, own)
-                for state, bits in self._differing(domain):
+                for state, bits in self._group_states(domain):
                     for element in members(state, *values):
                         found[element] = found.get(element, 0) | bits
                         if len(found) > _MAX_SET_ELEMENTS:
@@ -219,13 +222,13 @@ class Columns:
         members = self._instance.members(domain, own)
         known: dict[Elements, Elements] = {}
 
-        def ranged(row: Elements) -> Elements:
+        def list_range(row: Elements) -> Elements:
             values = tuple(row[slots[s]] for s in own)
             if values not in known:
                 known[values] = tuple(members((), *values))
             return known[values]
 
-        return ranged
+        return list_range
 
     def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
@@ -305,9 +308,9 @@ class Columns:
 
         def by_states(values: Elements) -> Partition:
             function = whole()
-            self._instance.count_calls(function, len(self._differing(term)))
+            self._instance.count_calls(function, len(self._group_states(term)))
             return _group_by_result(
-                function, (((state, *values), bits) for state, bits in self._differing(term)), 0
+                function, (((state, *values), bits) for state, bits in self._group_states(term)), 0
             )
 
         if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
@@ -341,7 +344,7 @@ class Columns:
             term, self._definitions
         )
 
-    def _differing(self, term: Term) -> list[tuple[State, int]]:
+    def _group_states(self, term: Term) -> list[tuple[State, int]]:
         """Group the states by the term's variables. Returns pairs (one state, bits of its group)."""
         if term not in self._used:
             self._used[term] = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))

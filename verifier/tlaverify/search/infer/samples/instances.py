@@ -31,14 +31,23 @@ from tlaverify.search.infer.samples.sample import Sample
 _MAX_ELEMENTS: Final = 3
 _MAX_NUMBERS: Final = 5
 _MAX_WRITTEN: Final = 1_000
-"""The largest number that is taken from a counterexample."""
+"""The largest number that is taken from a counterexample.
+
+Circuits and samples grow quickly with each of these limits.
+"""
 _SMALLER_STATES: Final = 300
 _LARGER_STATES: Final = 1500
 _TEST_STATES: Final = 1200
-"""The numbers of states sampled in instances that only test lemmas."""
+"""The numbers of states sampled in instances that only test lemmas.
+
+A false lemma that they miss only costs another round.
+"""
 _MAX_MODEL_NUMBERS: Final = 10
 _POOR_SAMPLE: Final = 20
-"""If the user's model has this many times the states of each small instance, it is searched first."""
+"""If the user's model has this many times the states of each small instance, it is searched first.
+
+The small ones then probably disable some action.
+"""
 _ANY_LENGTH: Final = 1_000_000
 """Stands for no limit."""
 
@@ -185,7 +194,7 @@ class Instances:
             raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
 
-    def shrinking(self) -> Iterator[Sample]:
+    def sample_ever_smaller(self) -> Iterator[Sample]:
         """Lazily sample ever smaller instances, for a system whose circuits are too large."""
         small = self._small
         ones = tuple((s, n if s in self._sets or s in self._either else min(n, 1)) for s, n in small.sets)
@@ -332,7 +341,7 @@ class Instances:
         n = dict(size.sets)[symbol]
         return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
 
-    def resized(self) -> list[Sample]:
+    def sample_other_sizes(self) -> list[Sample]:
         """Sample instances with smaller sets, and with each numeric constant increased by one."""
         size, sample = self.largest, self.sample(self.largest)
         numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}

@@ -23,7 +23,7 @@ Ground = tuple[Atom, tuple[Any, ...]]
 _MAX_SUCCESSORS: Final = 300
 _SOME: Final = 50
 _FEW: Final = 4
-"""The numbers of states in which a predicate is tried first."""
+"""The numbers of states in which a predicate is tried first.  Most false predicates fail at once."""
 
 
 def ones(bits: int) -> Iterable[int]:

@@ -28,7 +28,10 @@ _NUMERAL_SECONDS: Final = 2.0
 _OWN_LEMMAS: Final = 3
 """Many modules have one or two invariants that their model does not check."""
 _MAX_PROOFS: Final = 10
-"""How often the prover may reject an invariant before the stage gives up."""
+"""How often the prover may reject an invariant before the stage gives up.
+
+Each rejection takes about a second.
+"""
 
 
 def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:

@@ -36,7 +36,7 @@ from tlaverify.search.proof_search.problem import Subgoal, with_qed
 from tlaverify.search.proof_search.shapes import Definitions, head_unfolded, is_recursive
 
 _MAX_CONDITIONS: Final = 12
-"""The number of conditions that are tried."""
+"""The number of conditions that are tried.  Each costs a query."""
 _MAX_LEMMAS: Final = 2
 """Each guessed lemma starts a search of its own."""
 _MAX_TERMS: Final = 2_000

@@ -16,7 +16,7 @@ from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.inferred import InferredInvariants
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import claim_of, fair_step, implication
 from tlaverify.search.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
 
@@ -44,8 +44,10 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
         theorem(implication((*known, a), b), f"<0>{n}"): (a, b) for n, (a, b) in enumerate(pairs) if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
-        steps = (problem.implied((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts)
-        yield with_qed(*numbered([*steps]))
+        steps = (
+            problem.prove_implication((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts
+        )
+        yield with_qed(*number_steps([*steps]))
 
 
 def _find_enabling_condition(goal: Term) -> Term | None:

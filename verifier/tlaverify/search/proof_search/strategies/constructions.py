@@ -40,7 +40,10 @@ from tlaverify.search.proof_search.prover import LONG
 from tlaverify.search.proof_search.shapes import existential, head_unfolded
 
 _MAX_CANDIDATES: Final = 8
-"""The largest number of sets or functions that are tried for one variable."""
+"""The largest number of sets or functions that are tried for one variable.
+
+Each costs an attempt at the goal.
+"""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import fair_step
 from tlaverify.search.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
@@ -26,7 +26,9 @@ def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
         if is_builtin(wanted, "SF_") and not is_builtin(fair.formula, "SF_"):
             continue
         step = fair_step(fair.formula)
-        taken = problem.implied((step,), (*claim.steps, *with_primed(known)), abstract)
+        taken = problem.prove_implication((step,), (*claim.steps, *with_primed(known)), abstract)
         if taken.is_proved:
-            enabled = problem.implied((builtin("ENABLED", abstract),), known, builtin("ENABLED", step))
-            yield with_qed(*numbered([*([fair.follows] if fair.follows else []), taken, enabled]))
+            enabled = problem.prove_implication(
+                (builtin("ENABLED", abstract),), known, builtin("ENABLED", step)
+            )
+            yield with_qed(*number_steps([*([fair.follows] if fair.follows else []), taken, enabled]))

@@ -19,10 +19,10 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.shapes import Definitions
 
 _MAX_CANDIDATES: Final = 8
-"""The largest number of candidates."""
+"""The largest number of candidates.  Each round of the selection has a query for each."""
 
 
-def generalised(
+def generalise_goals(
     goals: Iterable[Term], steps: Sequence[Term], definitions: Definitions
 ) -> Iterator[tuple[Term, ...]]:
     """Derive groups of candidate invariants from the conclusions of ``goals``. Candidates may be false.

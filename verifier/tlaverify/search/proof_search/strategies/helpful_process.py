@@ -16,9 +16,14 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, disjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import fair_step, implication
-from tlaverify.search.proof_search.strategies.liveness import fair_parts, fairness, leads_to, skolemised
+from tlaverify.search.proof_search.strategies.liveness import (
+    fair_parts,
+    fairness,
+    leads_to,
+    skolemise_conclusion,
+)
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
 
@@ -43,10 +48,10 @@ def by_helpful_process(problem: Subgoal) -> Iterator[StepsProof]:
             each = bind(Binder.FORALL, bounds, leads)
             always = bind(Binder.FORALL, bounds, builtin("[]", leads))
             yield with_qed(
-                problem.step(1, skolemised(problem, claim, always)),
+                problem.step(1, skolemise_conclusion(problem, claim, always)),
                 problem.step(2, implication(claim.assumed, builtin("[]", each))),
                 problem.step(3, builtin("=>", each, builtin("=>", exists, later))),
-                replace(problem.implied(given, goal.known, exists), label="4"),
+                replace(problem.prove_implication(given, goal.known, exists), label="4"),
             )
 
 
@@ -66,10 +71,10 @@ def by_helpful_action(problem: Subgoal) -> Iterator[StepsProof]:
             guards.append(conjunction(own))
     if len(guards) < 2 or any(problem.hold((*given, *goal.known), guards, True)):
         return  # one action suffices
-    if (some := problem.implied(given, goal.known, disjunction(guards))).is_proved:
+    if (some := problem.prove_implication(given, goal.known, disjunction(guards))).is_proved:
         cases = (builtin("~>", conjunction((goal.before, guard)), goal.after) for guard in guards)
         steps = (problem.step("", implication(goal.claim.assumed, case)) for case in cases)
-        yield with_qed(*numbered([some, *steps]))
+        yield with_qed(*number_steps([some, *steps]))
 
 
 def _guards(problem: Subgoal, fairness: Term) -> Iterator[Term]:

@@ -46,7 +46,10 @@ from tlaverify.search.proof_search.shapes import (
 _STRONG: Final = "GeneralNatInduction"
 _FINITE_SETS: Final = "FS_Induction"
 _FINITENESS_SHARE: Final = 0.03
-"""Share of the budget for proving that a subset is finite."""
+"""Share of the budget for proving that a subset is finite.
+
+One library theorem shows that at once, or nothing does.
+"""
 _RULES: Final = {
     "Nat": ("NatInduction", _STRONG),
     "Seq": ("SequencesInductionTail", "SequencesInductionAppend"),

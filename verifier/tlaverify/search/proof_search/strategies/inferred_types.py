@@ -15,7 +15,7 @@ from tlaverify.search.proof_search.strategies.strengthen import with_primed
 def with_types(strategy: Strategy) -> Strategy:
     r"""The strategy with one more open step, ``Spec => [](x \in S)``, if its steps use inferred types."""
 
-    def typed(problem: Subgoal) -> Iterator[StepsProof]:
+    def prove_with_types(problem: Subgoal) -> Iterator[StepsProof]:
         for steps in strategy(problem):
             used = {p for step in steps.steps for p in step.given}
             types = [t for t in problem.inferred.types if used & {*with_primed([t])}] if used else []
@@ -32,4 +32,4 @@ def with_types(strategy: Strategy) -> Strategy:
             *others, last = steps.steps
             yield StepsProof((*others, problem.step(len(others) + 1, always), last))
 
-    return typed
+    return prove_with_types

@@ -40,11 +40,14 @@ from tlaverify.search.proof_search.problem import Subgoal, with_qed
 from tlaverify.search.proof_search.shapes import assumed_action
 
 _MAX_LEMMAS: Final = 8
-"""The largest number of lemmas that are used, the most relevant first."""
+"""The largest number of lemmas that are used, the most relevant first.
+
+Each is matched against all terms of the goal.
+"""
 _MAX_INSTANCES: Final = 4
-"""The largest number of instances that are added."""
+"""The largest number of instances that are added.  Each becomes a step of the proof."""
 _BUDGET_SHARE: Final = 0.01
-"""Share of the budget for proving one instance."""
+"""Share of the budget for proving one instance.  A fitting instance follows at once."""
 
 
 def instances(problem: Subgoal) -> Iterator[StepsProof]:

@@ -28,7 +28,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.proof_search.facts import Citable
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.prover import OutOfBudget
 from tlaverify.search.proof_search.shapes import (
     Definitions,
@@ -37,7 +37,7 @@ from tlaverify.search.proof_search.shapes import (
     implication,
     terms_assumed,
 )
-from tlaverify.search.proof_search.strategies.generalise import generalised
+from tlaverify.search.proof_search.strategies.generalise import generalise_goals
 from tlaverify.search.proof_search.strategies.strengthen import (
     closed_under_steps,
     inductive_predicates,
@@ -50,7 +50,10 @@ _STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
 """Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas."""
 
 _LONG_INVARIANT_CHARS: Final = 50
-"""An invariant of at least this many characters gets a local definition."""
+"""An invariant of at least this many characters gets a local definition.
+
+A step states it twice, which would not fit into a line.
+"""
 
 
 def invariance(problem: Subgoal) -> Iterator[StepsProof]:
@@ -71,9 +74,9 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if len(states) < len(claim.always) and not claim.steps:
         return
     if states and known:
-        implied = problem.implied((), known, conjunction(states))
+        implied = problem.prove_implication((), known, conjunction(states))
         if implied.is_proved:
-            yield with_qed(*numbered([implied, *_other_conclusions(problem, claim, known)]))
+            yield with_qed(*number_steps([implied, *_other_conclusions(problem, claim, known)]))
             return
     if not claim.steps:
         return
@@ -85,7 +88,7 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     ):
         stronger: list[DraftStep] = []
         if number == 1 and (written := _from_tested_predicates(problem, claim, known, states)):
-            yield with_qed(*numbered(written))
+            yield with_qed(*number_steps(written))
         with problem.prover.at_most(share), suppress(OutOfBudget):
             own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
@@ -101,8 +104,8 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
         with suppress(OutOfBudget):
             plain = [*_inductive(problem, claim, known, states), *others]
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
-        yield with_qed(*numbered(found))
-    yield with_qed(*numbered(plain))
+        yield with_qed(*number_steps(found))
+    yield with_qed(*number_steps(plain))
 
 
 def _from_tested_predicates(
@@ -113,7 +116,7 @@ def _from_tested_predicates(
     The steps are likely to hold, so they may stay open for other strategies.
     """
     definitions = problem.obligation.definitions
-    if not (written := problem.inferred.written(claim.always)):
+    if not (written := problem.inferred.select_written(claim.always)):
         return []
     own = [p for p in written[1:] if p not in known and p in predicates_in_scope(problem)]
     typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
@@ -123,7 +126,7 @@ def _from_tested_predicates(
     implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
     whole = own if implied else [*own, *states]
     steps = [*_inductive(problem, claim, known, whole)]
-    steps += [problem.implied(whole, known, conjunction(states))] if implied else []
+    steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
     return with_named_invariant(
         problem, [*steps, *_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
     )
@@ -137,7 +140,7 @@ def _extra_predicates(
     yield _STRENGTHENING_SHARES[0], ()
     if claim.always and problem.inferred.types:
         yield _STRENGTHENING_SHARES[1], problem.inferred.types
-        loops = tuple(generalised(states, claim.steps, problem.obligation.definitions))
+        loops = tuple(generalise_goals(states, claim.steps, problem.obligation.definitions))
         integers = tuple(
             builtin("\\in", t.args[0], builtin("Int"))
             for t in problem.inferred.types
@@ -167,14 +170,14 @@ def _inductive(
     """
     if predicates:
         whole = conjunction(predicates)
-        yield problem.implied(claim.initially(problem.obligation.definitions), known, whole)
+        yield problem.prove_implication(claim.initially(problem.obligation.definitions), known, whole)
         given, after = (*predicates, *claim.steps), builtin("'", whole)
         if (
             not quickly
             or _has_lemmas(problem)
             or problem.hold((*given, *with_primed(known)), (after,), True)[0]
         ):
-            yield problem.implied(given, with_primed(known), after)
+            yield problem.prove_implication(given, with_primed(known), after)
         else:
             formula = implication((*with_primed(known), *given), after)
             yield replace(problem.step("", formula, _FAILED_LEAF), given=with_primed(known), formula=formula)
@@ -191,9 +194,9 @@ def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Te
     now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
     actions = [p for p in claim.always if level_of(p, definitions) > Level.STATE]
     if now:
-        yield problem.implied(claim.initially(definitions), known, conjunction(now))
+        yield problem.prove_implication(claim.initially(definitions), known, conjunction(now))
     if actions:
-        step = problem.implied(claim.steps, with_primed(known), conjunction(actions))
+        step = problem.prove_implication(claim.steps, with_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
             plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF)
             step = replace(plain, given=tuple(known))
@@ -230,11 +233,11 @@ def _from_module_predicates(
     if states:  # simplest if the other predicates imply the goal
         others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
         possible = not inductive or all(problem.hold(others, [conjunction(states)], quickly=True))
-        implied = problem.implied((), others, conjunction(states)) if possible else None
+        implied = problem.prove_implication((), others, conjunction(states)) if possible else None
         if implied is None or (inductive and not implied.is_proved):
             wanted = [p for p in states if p in own]
             left = [p for p in states if p not in own]
-            steps += [problem.implied((), every, conjunction(left))] if left else []
+            steps += [problem.prove_implication((), every, conjunction(left))] if left else []
         else:
             steps.append(implied)
     if _count_failed(steps) >= most:
@@ -278,7 +281,7 @@ def with_named_invariant(
     names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}
 
-    def renamed(step: DraftStep) -> DraftStep:
+    def rename(step: DraftStep) -> DraftStep:
         if step.formula is None:
             return step
         conclusion = step.formula
@@ -290,7 +293,7 @@ def with_named_invariant(
         formula = implication((*used, *left), names.get(conclusion, conclusion))
         return replace(step, statement=problem.step("", formula).statement)
 
-    return [DraftStep("", head + body), *map(renamed, steps)]
+    return [DraftStep("", head + body), *map(rename, steps)]
 
 
 def known_invariants(

@@ -26,16 +26,16 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.prover import OutOfBudget
 from tlaverify.search.proof_search.shapes import fair_step
 from tlaverify.search.proof_search.strategies.liveness import LeadsTo, fairness, leads_to
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
 
 _MAX_CHAIN_LENGTH: Final = 4
-"""The largest number of predicates in a chain."""
+"""The largest number of predicates in a chain.  The number of chains is exponential in it."""
 _BUDGET_SHARE: Final = 0.2
-"""Share of the budget for finding a chain."""
+"""Share of the budget for finding a chain.  The proofs of its links need the rest."""
 _MAX_PREDICATES: Final = 10
 """The largest number of predicates that are tried: first values that actions assign, then negated guards."""
 
@@ -57,7 +57,7 @@ def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
             steps = list(_proof(problem, question, step, chain)) if chain else []
             if steps and all(s.is_proved for s in steps):
                 first = [fair.follows] if fair.follows is not None else []
-                yield with_qed(*numbered([*first, *steps]))
+                yield with_qed(*number_steps([*first, *steps]))
                 return
 
 

@@ -27,7 +27,10 @@ _MAX_PREMISES: Final = 4
 _MAX_MATCH_ATTEMPTS: Final = 200
 _MAX_PRIMED_THEOREMS: Final = 4
 _BUDGET_SHARE: Final = 0.05
-"""Share of the budget for finding theorems about the next state that prove the goal."""
+"""Share of the budget for finding theorems about the next state that prove the goal.
+
+These limits are small, because most theorems that match do not help.
+"""
 
 
 def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
@@ -39,9 +42,10 @@ def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
     facts = [f for f in problem.facts if not f.schema and f.level is Level.CONSTANT and not f.assumed]
     for fact in reversed(facts):  # lemmas just before the theorem are most likely about the same subject
         lemma = lemma_of(fact.hypothesis.statement)
-        for conclusion in lemma.conclusions if lemma is not None else ():
+        if lemma is None:
+            continue
+        for conclusion in lemma.conclusions:
             for goal in goals:
-                assert lemma is not None
                 values = match(conclusion, goal, lemma.variables, {})
                 if values is not None:
                     yield from _define_witness(problem, lemma, values)

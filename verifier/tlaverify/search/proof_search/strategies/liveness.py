@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, fair_step, implication, terms_assumed
 from tlaverify.search.proof_search.strategies.invariance import known_invariants
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
@@ -53,12 +53,12 @@ class LeadsTo:
 
     def prove_effect(self, problem: Subgoal, given: Sequence[Term], effect: Term) -> DraftStep:
         """A premise of rule WF1 about steps.  It assumes ``~Q`` and the invariants only if it needs them."""
-        return problem.implied(given, (*self.not_yet, *with_primed(self.known)), effect)
+        return problem.prove_implication(given, (*self.not_yet, *with_primed(self.known)), effect)
 
     def prove_enabled(self, problem: Subgoal, step: Term, offered: Sequence[Term] = ()) -> DraftStep:
         """The last premise of rule WF1: P enables the step.  It may also assume the ``offered`` formulas."""
         optional = (*self.not_yet, *self.known, *offered)
-        return problem.implied((self.before,), optional, builtin("ENABLED", step))
+        return problem.prove_implication((self.before,), optional, builtin("ENABLED", step))
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +86,7 @@ def liveness(problem: Subgoal) -> Iterator[StepsProof]:
         return
     every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
-        yield with_qed(problem.step("", skolemised(problem, claim, every), keyword="SUFFICES"))
+        yield with_qed(problem.step("", skolemise_conclusion(problem, claim, every), keyword="SUFFICES"))
         return
     goal = leads_to(problem)
     if goal is not None:
@@ -95,10 +95,10 @@ def liveness(problem: Subgoal) -> Iterator[StepsProof]:
     if goal is None and stays is not None and _are_states(problem, stays):
         before, after = stays
         known = invariants_at(problem, claim)
-        steps = [problem.implied((before, *claim.steps), with_primed(known), builtin("'", before))]
+        steps = [problem.prove_implication((before, *claim.steps), with_primed(known), builtin("'", before))]
         if before != after:
-            steps.append(problem.implied((before,), known, after))
-        yield with_qed(*numbered(steps))
+            steps.append(problem.prove_implication((before,), known, after))
+        yield with_qed(*number_steps(steps))
 
 
 def leads_to(problem: Subgoal) -> LeadsTo | None:
@@ -142,22 +142,23 @@ def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     now = builtin("'", after)
     not_yet = goal.not_yet
     stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
-    for fair in fairness(problem, claim) if stays.is_proved else ():
-        step = fair_step(fair.formula)
-        taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
-        if taken.is_proved:
-            strong = is_builtin(fair.formula, "SF_")
-            again = _recurrent(problem, claim) if strong else ()
-            enabled = goal.prove_enabled(problem, step, again)
-            if strong and not enabled.is_proved:
-                stay = builtin("[]", conjunction((before, *not_yet)))
-                later = builtin("<>", builtin("ENABLED", step))
-                enabled = problem.step("", implication((*claim.assumed, stay), later))
-            first = [fair.follows] if fair.follows is not None else []
-            yield with_qed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
+    if stays.is_proved:
+        for fair in fairness(problem, claim):
+            step = fair_step(fair.formula)
+            taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
+            if taken.is_proved:
+                strong = is_builtin(fair.formula, "SF_")
+                again = _recurrent(problem, claim) if strong else ()
+                enabled = goal.prove_enabled(problem, step, again)
+                if strong and not enabled.is_proved:
+                    stay = builtin("[]", conjunction((before, *not_yet)))
+                    later = builtin("<>", builtin("ENABLED", step))
+                    enabled = problem.step("", implication((*claim.assumed, stay), later))
+                first = [fair.follows] if fair.follows is not None else []
+                yield with_qed(*number_steps([*first, *([stays] if not_yet else []), taken, enabled]))
 
 
-def skolemised(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
+def skolemise_conclusion(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
     new, body = open_bind(
         every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import fair_step, implication
 from tlaverify.search.proof_search.strategies.induction import every_number
 from tlaverify.search.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
@@ -108,7 +108,7 @@ def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) ->
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
     return with_qed(
-        *numbered(
+        *number_steps(
             [
                 problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
                 problem.define(rank.name, ranking.value),

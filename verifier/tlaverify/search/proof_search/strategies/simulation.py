@@ -19,10 +19,13 @@ from tlaverify.search.proof_search.problem import Subgoal, with_qed
 from tlaverify.search.proof_search.shapes import assumed_action, terms_assumed
 
 _MAX_ACTIONS: Final = 8
-"""The largest number of actions of High, with values for their parameters, that are tried."""
+"""The largest number of actions of High, with values for their parameters, that are tried.
+
+Each costs a query for each action of the implementation.
+"""
 _QUICK_SHARE: Final = 0.001
 _THOROUGH_SHARE: Final = 0.02
-"""Share of the budget for trying one action of High in the thorough pass."""
+"""Share of the budget for trying one action of High in the thorough pass.  All but one of them are wrong."""
 
 
 def same_name_simulation(problem: Subgoal) -> Iterator[StepsProof]:

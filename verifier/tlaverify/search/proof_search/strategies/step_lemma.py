@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import components
 from tlaverify.search.proof_search.lemma import lemma_of
-from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
 from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
 from tlaverify.search.proof_search.strategies.invariance import known_invariants
 from tlaverify.search.proof_search.strategies.strengthen import with_primed
@@ -31,9 +31,11 @@ def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     for invariant, bridges in _find_preserved(problem, claim, known):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
-        first = problem.implied(claim.initially(definitions), known, invariant)
+        first = problem.prove_implication(claim.initially(definitions), known, invariant)
         respelled = [problem.step("", bridge) for bridge in bridges]
-        yield with_qed(*numbered([first, *respelled, problem.implied((invariant,), known, goal)]))
+        yield with_qed(
+            *number_steps([first, *respelled, problem.prove_implication((invariant,), known, goal)])
+        )
 
 
 def _find_preserved(

@@ -23,7 +23,10 @@ _MAX_PREDICATES: Final = 12
 """Maximum number of predicates to try. The latest definitions are preferred, as they use earlier ones."""
 
 _THEOREM_QUERY_SHARE: Final = 0.05
-"""Share of the budget for each query that needs a theorem of the module."""
+"""Share of the budget for each query that needs a theorem of the module.
+
+Many of the candidates are not inductive.
+"""
 
 
 def with_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
@@ -51,16 +54,18 @@ def inductive_predicates(
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
     left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
 
-    def failing(kept: list[Term]) -> set[Term]:
+    def find_failing(kept: list[Term]) -> set[Term]:
         after = {p: builtin("'", p) for p in kept}
         return set(kept).difference(
-            _holding(problem, (*kept, *claim.steps, *with_primed(known)), after, quickly)
+            _select_preserved(problem, (*kept, *claim.steps, *with_primed(known)), after, quickly)
         )
 
-    return houdini(_holding(problem, (*initially, *known), {p: p for p in left}, quickly), failing)
+    return houdini(
+        _select_preserved(problem, (*initially, *known), {p: p for p in left}, quickly), find_failing
+    )
 
 
-def _holding(
+def _select_preserved(
     problem: Subgoal, given: Sequence[Term], goals: Mapping[Term, Term], quickly: bool
 ) -> list[Term]:
     """The predicates whose goals follow from ``given``, if necessary with theorems about them."""
@@ -89,7 +94,7 @@ def closed_under_steps(
     out = [*wanted]
     for predicate in out:  # the loop appends to the list
         offered = (*(p for p in inductive if p != predicate), *with_primed(known))
-        needed = problem.needed((predicate, *claim.steps), offered, builtin("'", predicate))
+        needed = problem.find_needed((predicate, *claim.steps), offered, builtin("'", predicate))
         if needed is None:
             return tuple(inductive)
         out.extend(p for p in needed[0] if p in inductive and p not in out)

@@ -21,7 +21,7 @@ from tlaverify.search.proof_search.problem import Subgoal, with_qed
 from tlaverify.search.proof_search.shapes import existential
 
 _MAX_WITNESSES: Final = 6
-"""The largest number of witnesses that are tried."""
+"""The largest number of witnesses that are tried.  Each costs an attempt at the goal."""
 
 
 def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
@@ -40,8 +40,10 @@ def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
 def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
     for fact in reversed(problem.facts):
         lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
-        for said in () if lemma is None else lemma.conclusions:
-            if lemma is None or not is_builtin(said, "\\in") or not _is_defined(element := said.args[0]):
+        if lemma is None:
+            continue
+        for said in lemma.conclusions:
+            if not is_builtin(said, "\\in") or not _is_defined(element := said.args[0]):
                 continue
             if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
                 unknown = sorted(element.free - values.keys(), key=lambda s: s.name)

@@ -8,7 +8,6 @@ Each step expands the names that it meets, so its obligation stays equivalent.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
@@ -26,7 +25,6 @@ from tlaverify.search.properties.ranking.rules import Measure, Position, Ranking
 
 _MIN_SIZE: Final = 5
 """A formula with fewer subterms is as short as a name."""
-_LOCAL_DEFINITION: Final = re.compile(r"^(?:DEFINE| {6}) (\w+)(.*(?:\n {8}.*)*)", re.MULTILINE)
 
 
 class Abbreviations:
@@ -75,8 +73,7 @@ class Abbreviations:
             return draft
         known, steps = dict(texts), []
         for step in draft.steps:
-            if step.statement.startswith("DEFINE "):
-                known.update(_LOCAL_DEFINITION.findall(step.statement))
+            known.update(step.defines)
             known[f"<{level}>{step.label}"] = own = goal if step.statement == "QED" else step.statement
             steps.append(
                 replace(step, proof=step.proof and self._expand_in_proof(step.proof, own, known, level + 1))

@@ -164,7 +164,9 @@ class LivenessProof:
             states = [k for k in self._before(last + 1) if not self._is_action(k)]
             together = " /\\ ".join(self._fact[k] for k in states) or "TRUE"
             proof = by(unfold=[*self._state_premises, *self._unfolded_facts(states)])
-            cited.append(steps.add(f"{self._invariant} => ~({together})", proof, Comment.IMPOSSIBLE))
+            cited.append(
+                steps.add(f"{self._invariant} => ~({together})", proof, Comment.IMPOSSIBLE, self._invariant)
+            )
         return steps.qed(by(self._safety, *cited, "PTL"))
 
     @property

@@ -45,10 +45,10 @@ class StepList:
         """The name of the next step. Its own proof cites the name to use the step's assumptions."""
         return f"<{self._level}>{self._count + 1}"
 
-    def add(self, statement: str, proof: Draft, comment: str = "") -> str:
+    def add(self, statement: str, proof: Draft, comment: str = "", premise: str = "") -> str:
         """Add a step, and return its name."""
         name, self._count = self.upcoming, self._count + 1
-        self._steps.append(DraftStep(str(self._count), statement, proof, comment=comment))
+        self._steps.append(DraftStep(str(self._count), statement, proof, comment=comment, premise=premise))
         return name
 
     def suffices(self, statement: str, proof: Draft) -> None:
@@ -62,10 +62,9 @@ class StepList:
         for head, body in definitions:
             fits = "\n" not in body and len(head) + len(body) < _WIDTH
             rows += [f"{head} == {body}"] if fits else [f"{head} ==", *(f"  {r}" for r in body.split("\n"))]
-        self._steps.append(DraftStep("", "DEFINE " + "\n       ".join(rows)))
-        self._steps.append(
-            DraftStep("", "HIDE DEF " + ", ".join(h.partition("(")[0] for h, _ in definitions))
-        )
+        bodies = {head.partition("(")[0]: body for head, body in definitions}
+        self._steps.append(DraftStep("", "DEFINE " + "\n       ".join(rows), defines=tuple(bodies.items())))
+        self._steps.append(DraftStep("", "HIDE DEF " + ", ".join(bodies)))
 
     def inner(self) -> StepList:
         return StepList(self._level + 1)
