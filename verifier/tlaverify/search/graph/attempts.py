@@ -128,6 +128,7 @@ def _assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
     """Premises that suffice in small instances may not suffice in all."""
     if not cell.quorum_facts:
         yield cell.with_all_premises()
+        yield from _toggle_operator_facts(replace(cell, plan=cell.with_all_premises()))
 
 
 def _run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:

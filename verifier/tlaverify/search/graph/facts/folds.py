@@ -212,6 +212,20 @@ class _Laws:
             [if_empty, builtin("=>", conjunction(given), conjunction([self._state_law(whole, start), more]))]
         )
 
+    def _state_appended(self) -> Term | None:
+        """The law of Append for the newest element.  Solvers have no trigger for a record."""
+        fold, whole, start = self.fold, self.fold.range, self._own_start
+        if fold.over == "set" or not (fold.from_last or self.other_end):
+            return None
+        newest = builtin("APPLY", builtin("'", whole), builtin("Len", builtin("'", whole)))
+        law = self._state_addition(whole, newest, start)
+        if fold.from_last:
+            law = builtin(
+                "=", fold.apply_to(builtin("Append", whole, newest)), self._unfold(newest, whole, start)
+            )
+        given = [_state_in(whole, builtin("Seq", self.elements)), _state_in(newest, self.elements)]
+        return builtin("=>", conjunction(given), law)
+
     def write(self, writer: FactWriter) -> OperatorFacts:
         fold, names = self.fold, writer.names
         start, whole, element = map(writer.refer, "aqx")
@@ -265,4 +279,12 @@ class _Laws:
                 "EMPTY_RULE": f"{names['Folds']}!FoldLeftEmpty",
                 "APPEND_RULE": f"{names['Folds']}!FoldLeftAppend",
             }
-        return writer.write(template, given, self._state_instances(), words, rules=rules, folded=fold.call.op)
+        return writer.write(
+            template,
+            given,
+            self._state_instances(),
+            words,
+            rules=rules,
+            folded=fold.call.op,
+            in_step=self._state_appended(),
+        )

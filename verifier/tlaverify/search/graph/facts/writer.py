@@ -12,7 +12,7 @@ from functools import cache
 from importlib.resources import files
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.template import template_units
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -31,6 +31,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.search.graph.cells import join_steps
 from tlaverify.search.graph.graph import print_formula
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.sites import Site
@@ -134,10 +135,12 @@ class FactWriter:
         *,
         rules: Mapping[str, str],
         folded: Symbol | None,
+        in_step: Term | None = None,
     ) -> OperatorFacts:
         """State that ``given`` implies ``claim``, in this state and in the next.
 
         rules  for names of instances in the text, their library modules.  EXTENDS could clash with user's names.
+        in_step  an instance of the claim for a term of the next state.
         """
         names, system = self.names, self.problem.system
         statement = self.site.close(builtin("=>", conjunction(given), claim) if given else claim)
@@ -160,7 +163,12 @@ class FactWriter:
         units += template_units(read_template(template), names | texts)
         if units[-1].name != names["Change"]:
             both = f"{names['Facts']} /\\ {names['Facts']}'"
-            units.append(ModuleUnit("THEOREM", names["Change"], both, ByProof((names["Value"], "PTL"))))
+            proof: Draft = ByProof((names["Value"], "PTL"))
+            if in_step is not None:
+                proof = join_steps([DraftStep("1", both, proof)], [names["Facts"]])
+                instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
+                both += f" /\\ {self.print(instance)}"
+            units.append(ModuleUnit("THEOREM", names["Change"], both, proof))
         formulas = [statement, *(word for word in words.values() if isinstance(word, Term))]
         scopes = {symbol.scope for symbol in symbols_in(conjunction(formulas))}
         extends = ("Integers", "FiniteSets") if "FiniteSets" in scopes else ("Integers",)

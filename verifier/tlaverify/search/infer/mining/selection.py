@@ -21,7 +21,10 @@ from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 TRIES: Final = 600
-"""The states that are spliced for each new conjunct."""
+"""The states that are spliced for each new conjunct.
+
+With fewer, the slower prover must find the rare counterexamples.
+"""
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 _MAX_SECONDS: Final = 15.0
@@ -31,13 +34,19 @@ _MAX_DROPPED: Final = 5
 _MAX_SUPPORT: Final = 5
 """A mined lemma that needs more lemmas than this is usually false in a state that no walk has reached."""
 _GROUP: Final = 20
-"""The number of counterexamples against which candidates are compared."""
+"""The number of counterexamples against which candidates are compared.
+
+Against a single one, many clauses fit by chance.
+"""
 _MAX_TRIALS: Final = 5
 """The lemmas that are tried in a row against the counterexamples of one action."""
 _NODES_PER_CONJECTURE: Final = 10
 """The average cost of compiling a conjecture and testing it in a few states."""
 _CLOSE_SECOND: Final = 0.9
-"""A candidate that excludes this share of what the best one excludes is as good."""
+"""A candidate that excludes this share of what the best one excludes is as good.
+
+The counterexamples are only a sample.
+"""
 
 
 class Mine:
@@ -301,12 +310,12 @@ class FactSelection:
         if not has_perfect_lemma():
             counts |= count(
                 [
-                    *mine.clauses.excluding(states, causes, self.banned),
+                    *mine.clauses.find_excluding(states, causes, self.banned),
                     *filter(mine.is_true, mine.conjectures.laws),
                 ]
             )
         if not any(counts.values()):
-            counts |= count(mine.clauses.excluding(states, set(mine.system.variables), self.banned))
+            counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None
         best = _leaders(count(_leaders(counts), seen))

@@ -93,11 +93,11 @@ def _learn_or_mine(run: InferenceRun) -> Inference | None:
 STAGES: Final = (
     Stage("no-lemmas", without_lemmas),
     Stage("constants-from-numerals", with_constants_from_numerals, for_steps=False),
+    Stage("proposed-lemmas", with_proposed_lemmas),
     Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
     Stage("no-types", without_types, for_invariants=False),
-    Stage("proposed-lemmas", with_proposed_lemmas),
     Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
     Stage("own-predicates", with_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),

@@ -43,14 +43,24 @@ def _propose_conjectures(run: InferenceRun) -> Sequence[Term]:
     """Those that make the goal inductive in spliced states.  For labels and sets alone, learners are better."""
     problem = run.problem
     goal, types = problem.searched, problem.typing.formula
-    if problem.steps or not _has_arithmetic(problem) or (mine := run.find_quick_mine()) is None:
+    if run.is_large and not run.shared.proved.find(types):
+        return ()  # the mining stage finds weaker types, and has the conjectures, too
+    if (
+        problem.steps
+        or not (run.is_large or _has_arithmetic(problem))
+        or (mine := run.find_quick_mine()) is None
+    ):
         return ()
     for walks in mine.evidence:
         walks.check(problem.goal)
     selection = ConjectureSelection(mine, goal, [types], {}, run.shared.proved.statements)
     # A spliced state in which a CHOOSE has no value is no counterexample, but the prover considers it.
-    witnesses = (c.site.close(c.has_candidate) for c in find_choices((goal, problem.system.next), problem.system))
-    selection.require(goal, [f for f in witnesses if variables_in(f, problem.system.definitions) and mine.is_true(f)])
+    witnesses = (
+        c.site.close(c.has_candidate) for c in find_choices((goal, problem.system.next), problem.system)
+    )
+    selection.require(
+        goal, [f for f in witnesses if variables_in(f, problem.system.definitions) and mine.is_true(f)]
+    )
     if not mine.is_true(goal) or not selection.complete(run.budget * _SELECTION_SECONDS):
         return ()
     return [*selection.lemmas, *_list_finite_sets(problem, mine)]
