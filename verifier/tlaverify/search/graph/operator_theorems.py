@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
-from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES
+from tlaverify.search.engine.effort import FIRST_PASSES, Effort
 from tlaverify.search.engine.turns import without_checkpoints
 from tlaverify.search.graph.cells import distinct
 from tlaverify.search.graph.facts.operators import Use, find_uses, guess_facts
@@ -21,6 +21,8 @@ from tlaverify.search.infer.problem.sites import Site
 
 _WALK_SHARE: Final = 0.1
 """A few dozen states refute a wrong law, and the prover has the last word."""
+_EFFORTS: Final = (FIRST_PASSES, Effort("", 0.1, ("untyped",)))
+"""The steps are small, so more effort would only prolong the failures."""
 _MAX_SITES: Final = 12
 """Each site takes about half a second."""
 
@@ -64,7 +66,7 @@ class OperatorTheorems:
         snapshot = trials.read(ProofModule(trials.path.stem, extends, facts.units).text())
         if snapshot.diagnostics:
             return False
-        obligations = list_obligations(snapshot)
-        results = zip(obligations, trials.check(obligations, FIRST_PASSES), strict=True)
-        hard = (obligation for obligation, result in results if not result.proved)
-        return all(trials.check([obligation], ALL_PASSES_BRIEFLY)[0].proved for obligation in hard)
+        for obligation in list_obligations(snapshot):  # one at a time, because a wrong guess fails early
+            if not any(trials.check([obligation], effort)[0].proved for effort in _EFFORTS):
+                return False
+        return True

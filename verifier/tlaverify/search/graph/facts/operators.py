@@ -132,17 +132,17 @@ def _list_bounds(
     """Reasons why the extremum of the set T exists, each after its hypotheses and the value of its limit n."""
     candidates, element = writer.refer("T"), fresh("e")
     each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
-    types = writer.list_hypotheses([choice.site.term])
+    types, system = writer.list_hypotheses([choice.site.term]), writer.problem.system
+    is_finite, has_finite_sets = Apply(IS_FINITE, (candidates,)), cardinality_of(system) is not None
+    if has_finite_sets:
+        yield writer.list_hypotheses([choice.site.term], finite=True), Num(0), is_finite
     if least:
         yield types, Num(0), forall(each, builtin("\\in", number, builtin("Nat")))
     else:
-        for upper in choice.list_limits(writer.problem.system.definitions, types):
+        for upper in choice.list_limits(system.definitions, types):
             yield types, upper, forall(each, builtin("<=", number, writer.refer("n")))
-    if cardinality_of(writer.problem.system) is None:
-        return
-    is_finite = Apply(IS_FINITE, (candidates,))
-    yield writer.list_hypotheses([choice.site.term], finite=True), Num(0), is_finite
-    yield [*types, Apply(IS_FINITE, (choice.source,))], Num(0), is_finite
+    if has_finite_sets:
+        yield [*types, Apply(IS_FINITE, (choice.source,))], Num(0), is_finite
 
 
 def _write_count_facts(writer: FactWriter, counted: Bind) -> OperatorFacts:

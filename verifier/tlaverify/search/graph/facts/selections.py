@@ -42,9 +42,12 @@ PROVE
   IN  /\ {r} \in Seq({{{r}[{k}] : {k} \in DOMAIN {r}}})
       /\ Len({r}) <= Len({s})
       /\ \A {i} \in 1 .. Len({r}) : {at}[{i}] \in {i} .. Len({s}) /\ {r}[{i}] = {s}[{at}[{i}]] /\ ({kept})
+      /\ Len({r}) > 0 => {at}[1] \in 1 .. Len({s}) /\ {r}[1] = {s}[{at}[1]]
+      /\ Len({r}) > 1 => {at}[2] \in ({at}[1] + 1) .. Len({s}) /\ {r}[2] = {s}[{at}[2]]
       /\ \A {i}, {k} \in 1 .. Len({r}) : {i} < {k} => {at}[{i}] < {at}[{k}]
       /\ \A {k} \in 1 .. Len({s}) :
            ({passes}) => \E {i} \in 1 .. Len({r}) : {at}[{i}] = {k} /\ {r}[{i}] = {s}[{k}]"""
+"""The first two positions are spelled out, because a claim about the length alone mentions no element."""
 
 
 def selection_units(

@@ -29,6 +29,8 @@ _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 _MAX_SECONDS: Final = 15.0
 """The nominal seconds between two questions to the prover.  Successful selections take less than half."""
+_CONJECTURE_SECONDS: Final = 4.0
+"""The same without clauses.  The learners wait for this."""
 _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _MAX_SUPPORT: Final = 5
@@ -120,6 +122,7 @@ class FactSelection:
              on.
     support  for the goal and each lemma, the lemmas that were added for its sake.
     banned   formulas that must not become lemmas.
+    with_clauses  whether to search for clauses if no conjecture fits.  Without that, a failure is quick.
     """
 
     def __init__(
@@ -129,7 +132,10 @@ class FactSelection:
         known: Sequence[Term],
         types: Mapping[Symbol, Sequence[Term]],
         proved: Sequence[Term],
+        *,
+        with_clauses: bool = True,
     ) -> None:
+        self.with_clauses: Final = with_clauses
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
         self.proved: Final = proved
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
@@ -179,9 +185,9 @@ class FactSelection:
         """Whether splicing finds no counterexample to the present invariant."""
         return next(self._failures(), None) is None
 
-    def complete(self, seconds: float = _MAX_SECONDS) -> bool:
+    def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
-        deadline = seconds_spent() + seconds
+        deadline = seconds_spent() + (_MAX_SECONDS if self.with_clauses else _CONJECTURE_SECONDS)
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
@@ -209,6 +215,8 @@ class FactSelection:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
         if self._strengthen(target, action):
             return True
+        if not self.with_clauses:
+            return False
         if target == self._goal:  # it cannot be dropped, so it is worth more tries
             # Each try draws new states; two of them splice a state with itself.
             return any(self._strengthen(target, action, repeat) for repeat in (True, False, True))
@@ -307,7 +315,7 @@ class FactSelection:
 
         if not has_perfect_lemma():
             counts |= count(mine.find_conjectures(group, causes, self.banned))
-        if not has_perfect_lemma():
+        if self.with_clauses and not has_perfect_lemma():
             counts |= count(
                 [
                     *mine.clauses.find_excluding(states, causes, self.banned),
@@ -315,6 +323,8 @@ class FactSelection:
                 ]
             )
         if not any(counts.values()):
+            counts |= count(mine.find_conjectures(group, set(mine.system.variables), self.banned))
+        if self.with_clauses and not any(counts.values()):
             counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None
@@ -367,26 +377,6 @@ class FactSelection:
                 own += (x for x in before.get(lemma, ()) if x not in own)
             if next(self._failures(), None) is not None:
                 self.support.update(before)
-
-
-class ConjectureSelection(FactSelection):
-    """Selects only among the conjectures, the written predicates and the proved lemmas.  It fails quickly."""
-
-    def _exclude(self, target: Term, action: int, found: list[Spliced]) -> bool:
-        mine, left = self._mine, found[: 2 * _GROUP]
-        self._witnesses += left
-        chosen: list[Term] = []
-        while left and len(chosen) < _MAX_TRIALS:
-            candidates = [x for x in (*self.proved, *mine.written) if x not in self.banned]
-            candidates += mine.find_conjectures(left, set(mine.system.variables), self.banned)
-            counts = {x: len(left) - len(mine.splicer.satisfying([x], left)) for x in candidates}
-            if not any(counts.values()):
-                return False
-            best = _leaders(counts)
-            chosen.append(next(filter(self._is_inductive, best), best[0]))
-            left = mine.splicer.satisfying(chosen, left)
-        self.support.setdefault(target, []).extend(chosen)
-        return True
 
 
 def _leaders(counts: Mapping[Term, int]) -> list[Term]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -18,6 +19,7 @@ from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.solved import solve_counterexample
 from tlaverify.search.infer.mining.walks import Walks, evidence, instances_at_numerals, larger_instances
 from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Inference, Synthesised, check_proof, is_open
 from tlaverify.search.invariance.shapes import Shapes
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -83,7 +85,7 @@ def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:
         return found
     pause(Cost.SEARCH)
     shapes.complete()
-    return as_consequence(run) or _Miner(run, shapes).prove()
+    return as_consequence(run) or _begin_selection(run, shapes).prove()
 
 
 def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
@@ -98,7 +100,7 @@ def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
     if own not in shared.domains:
         shared.domains[own] = Shapes(whole.mine, problem, set(own), shared.proved, set(), only_domains=True)
     shared.domains[own].complete()
-    return _Miner(run, shared.domains[own]).prove_without_new_lemmas()
+    return _begin_selection(run, shared.domains[own]).prove_without_new_lemmas()
 
 
 def _shapes(run: InferenceRun) -> Shapes | None:
@@ -122,17 +124,29 @@ def _shapes(run: InferenceRun) -> Shapes | None:
     return shapes
 
 
-class _Miner:
-    """Lets the selection of lemmas and the prover take turns."""
+def _begin_selection(run: InferenceRun, shapes: Shapes) -> SelectionProver:
+    proved = run.shared.proved.statements
+    selection = FactSelection(shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, proved)
+    return SelectionProver(run, replace(run.problem, typing=shapes.typing()), selection, shapes.unproved)
 
-    def __init__(self, run: InferenceRun, shapes: Shapes) -> None:
-        self._run, self._shapes = run, shapes
-        self._problem = replace(run.problem, typing=shapes.typing())
-        self._selection = FactSelection(
-            shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, run.shared.proved.statements
-        )
-        self._postponed = set(shapes.unproved)
-        """The types that the prover has rejected without lemmas.  They are tried only if a step fails."""
+
+class SelectionProver:
+    """Lets the selection of lemmas and the prover take turns.
+
+    postponed  the types that the prover has rejected without lemmas.  They are tried only if a step fails.
+    deepest    how hard the prover tries once no further lemma is found.
+    """
+
+    def __init__(
+        self,
+        run: InferenceRun,
+        problem: Problem,
+        selection: FactSelection,
+        postponed: Iterable[Term] = (),
+        deepest: Depth = Depth.THOROUGH,
+    ) -> None:
+        self._run, self._problem, self._selection, self._deepest = run, problem, selection, deepest
+        self._postponed = set(postponed)
         self._selection.banned.update(self._postponed)
         self._depth = Depth.BRIEF
 
@@ -159,8 +173,13 @@ class _Miner:
     def _react(self, target: Term, step: CellKey) -> bool:
         """Change the invariant after a step for the target has failed.  Returns False if nothing helps."""
         selection = self._selection
+        if not selection.with_clauses and self._depth < self._deepest:
+            self._depth = self._deepest  # this costs less than more splicing
+            return True
         if step.column != INIT and self._add_lemmas(target, step):
             return True
+        if not selection.with_clauses:
+            return selection.drop(target)
         parts = list(all_conjuncts(target, self._problem.system.definitions))
         if (
             len(parts) > 1
@@ -170,8 +189,8 @@ class _Miner:
             # Each part gets smaller steps, and the goal is their consequence.
             selection.require(target, parts)
             return True
-        if self._depth < Depth.THOROUGH:
-            self._depth = Depth.THOROUGH
+        if self._depth < self._deepest:
+            self._depth = self._deepest
             return True
         return selection.drop(target)
 
@@ -186,7 +205,7 @@ class _Miner:
         self._postponed = set()
         if selection.lemmas != before or selection.strengthen(target, action):
             return True
-        if action is None:
+        if action is None or not selection.with_clauses:
             return False
         where = self._run.checker.prover.pool.open_context
         solve = partial(solve_counterexample, self._problem, target=target, action=action, where=where)
