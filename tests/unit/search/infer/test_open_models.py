@@ -1,0 +1,148 @@
+"""Invariants about folds, choices, counters and queues, each with a false twin and in another spelling."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import tomllib
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+MODELS = Path(__file__).parents[3] / "data" / "open"
+TWINS = tomllib.loads((MODELS / "twins.toml").read_text(encoding="utf-8"))
+Capture = pytest.CaptureFixture[str]
+
+ORBIT = r"""---- MODULE Orbit ----
+EXTENDS Naturals, TLC
+VARIABLES x, y
+Factor == 4
+Init == x = 1 /\ y = 0
+Next == x' = (x * Factor) % 211 /\ y' = y
+Spec == Init /\ [][Next]_<<x, y>>
+Inv == x # 2 /\ y = 0
+Small == x < 50
+Parity == x % 2
+====
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(MODELS, tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+
+def edit(module: str, old: str, new: str) -> None:
+    file = Path(f"{module}.tla")
+    text = file.read_text(encoding="utf-8")
+    assert old in text
+    file.write_text(text.replace(old, new), encoding="utf-8")
+
+
+def infer(capsys: Capture, module: str, *words: str) -> tuple[int, dict[str, Any]]:
+    code = run(["infer", f"{module}.tla", "--jobs", "1", "--max-states", "2000", "--json", *words])
+    return code, json.loads(capsys.readouterr().out)
+
+
+def write_orbit(configuration: str = "") -> None:
+    Path("Orbit.tla").write_text(ORBIT, encoding="utf-8")
+    Path("Orbit.cfg").write_text(f"SPECIFICATION Spec INVARIANT Inv {configuration}", encoding="utf-8")
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("module", TWINS)
+def test_the_written_proof_is_accepted(capsys: Capture, module: str) -> None:
+    assert infer(capsys, module, "--write", "Proof.tla")[0] == 0
+    assert run(["check", "Proof.tla", "--jobs", "1"]) == 0
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("module", TWINS)
+def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
+    edit(module, *TWINS[module]["respelled"])
+    assert infer(capsys, module)[0] == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("module", TWINS)
+def test_a_false_twin_is_not_proved(capsys: Capture, module: str) -> None:
+    """Most of these bugs need larger constants than the model has, so the search has to meet them."""
+    edit(module, *TWINS[module]["bug"])
+    assert infer(capsys, module, "--budget", "0.1")[0] in (10, 11)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("module", "assumption"),
+    [("Routes", r"Route \in [Path -> [attempts : Nat, backend : Backend]]"), ("Backoff", r"Delays \in Seq(Nat)")],
+)
+def test_the_type_of_a_nested_constant_is_listed(capsys: Capture, module: str, assumption: str) -> None:
+    code, found = infer(capsys, module)
+    assert (code, [each["formula"] for each in found["assumptions"]]) == (0, [assumption])
+
+
+def test_a_model_without_constants_is_settled_by_exploration(capsys: Capture) -> None:
+    write_orbit()
+    code, found = infer(capsys, "Orbit", "--budget", "0.001")
+    assert (code, found["result"]) == (0, "explored")
+    assert "settled by exploration" in found["checks"][0]["summary"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "configuration"),
+    [
+        ("Factor == 4", "CONSTANT Factor", "CONSTANT Factor = 4"),
+        ("Factor == 4", "Factor == 3", "CONSTANT Factor = 4"),
+        ("Factor == 4", "Factor == 3", "CONSTRAINT Small"),
+        ("Factor == 4", "Factor == 3", "ACTION_CONSTRAINT Small"),
+        ("Factor == 4", "Factor == 3", "VIEW Parity"),
+        ("Factor == 4", r"Factor == CHOOSE n \in {4, 213} : TRUE", ""),
+        ("Factor == 4", "Factor == CASE x > 0 -> 4 [] x < 9 -> 2", ""),
+        ("_<<x, y>>", "_x", ""),
+        ("y' = y", r"\E n \in Nat : y' = n \div 100000", ""),
+        ("y' = y", "y' = y /\\ TLCGet(\"level\") < 900", ""),
+        ("(x * Factor) % 211", "(x + 3) % 300001", ""),
+    ],
+)
+def test_an_exploration_that_may_miss_behaviours_settles_nothing(
+    capsys: Capture, old: str, new: str, configuration: str
+) -> None:
+    write_orbit(configuration)
+    edit("Orbit", old, new)
+    code, found = infer(capsys, "Orbit", "--budget", "0.001")
+    assert code in (10, 11)
+    assert found["result"] != "explored"
+
+
+@pytest.mark.slow
+def test_inductive_finds_a_counterexample_near_a_reachable_state(capsys: Capture) -> None:
+    assert run(["inductive", "Batcher.tla", "--jobs", "1"]) == 10
+    assert "full = {}" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_an_open_check_is_a_place_to_continue(capsys: Capture) -> None:
+    assert run(["infer", "Credits.tla", "-j", "1", "-p", "Inv", "--budget", "0.0005", "--write"]) == 11
+    printed = capsys.readouterr().out
+    assert "Arrive is not known to preserve it" in printed
+    assert "a lemma must exclude: " in printed
+    assert "OMITTED" in Path("CreditsProof_Inv.tla").read_text(encoding="utf-8")
+
+
+@pytest.mark.drill
+def test_prove_uses_the_same_sources_without_a_configuration() -> None:
+    Path("Spool.cfg").unlink()
+    edit("Spool", "EXTENDS Integers", "EXTENDS TLAPS, Integers")
+    edit("Spool", "t) <= Quota\n", "t) <= Quota\nTHEOREM Fair == Spec => []Inv\n")
+    assert run(["prove", "Spool!Fair", "--jobs", "1", "--write"]) == 0
+    assert run(["check", "Spool.tla", "--jobs", "1"]) == 0
+
+
+@pytest.mark.drill
+def test_a_costly_model_is_searched_in_a_smaller_instance() -> None:
+    assert run(["infer", "Rebalance.tla", "--property", "Inv", "--jobs", "1"]) == 0
