@@ -81,7 +81,7 @@ def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
 
 
 def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
-    if not cell.is_cut_short:
+    if not cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=_UNTYPED)
 
 

@@ -9,7 +9,7 @@ types and the actions always stay, so that a step survives most changes of the s
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -32,6 +32,7 @@ from tlaverify.language.semantics.printing import called
 from tlaverify.search.engine.effort import FIRST_PASSES, Effort
 from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
+from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
@@ -48,6 +49,8 @@ That leaves it four times what it needed.  A trial that lacks a fact often uses 
 """
 _MAX_WORK_OF_ASSUMPTIONS: Final = 1.5
 """The nominal seconds for finding the assumptions of a cell.  This is one turn of a search."""
+_QUERY_WORK: Final = 0.02
+"""The nominal seconds for encoding a query.  A row of a large system has dozens."""
 _MAX_WORK: Final = 10.0
 _MAX_WORK_OF_STEP: Final = 1.0
 """The nominal seconds after which the trials end, for the module and for one step.
@@ -78,7 +81,12 @@ def find_needed_assumptions(
 ) -> list[Term]:
     """Those of the assumptions without which this effort does not prove the obligation."""
     leaf = _Assumptions(obligation, effort, assumptions)
-    minimise([leaf], trials.check, _MAX_WORK_OF_ASSUMPTIONS * trials.prover.options.budget)
+
+    def check(obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
+        results = trials.check(obligations, effort)
+        return [replace(result, work=result.work + _QUERY_WORK * len(result.attempts)) for result in results]
+
+    minimise([leaf], check, _MAX_WORK_OF_ASSUMPTIONS * trials.prover.options.budget)
     return leaf.kept
 
 
@@ -110,6 +118,7 @@ class _Step(ShrinkingLeaf[str]):
         super().__init__(obligation, _EFFORT)
         self.proof = proof
         self._outline: Final = outline
+        self._graph: Final = graph
         self._conjuncts: Final = set(graph.conjuncts)
         self._types: Final = set(graph.select(Role.TYPES))
         self.idle: Final[set[str]] = set()
@@ -154,6 +163,9 @@ class _Step(ShrinkingLeaf[str]):
     def propose_removals(self) -> Iterator[list[str]]:
         """The citations to try without, one kind after the other."""
         yield from bisect(self._list_lemmas(), self._list_lemmas)
+        if is_large(self._graph.system):  # the other trials would take longer than the search has
+            yield from bisect(self._list_next_types(), self._list_next_types)
+            return
         yield from bisect(self._list_background(), self._list_background)
         helpers = self._list_helpers()
         misleading = [name for name in helpers if self._may_mislead(name)]
@@ -191,7 +203,11 @@ class _Step(ShrinkingLeaf[str]):
         return [f"{name}'" for name in names if name in self._types and f"{name}'" in names]
 
     def _list_lemmas(self) -> list[str]:
+        """The expanded lemmas, apart from those without which the search had a counterexample."""
         shown, lemmas = self._reach_symbols(self._conclusion()), self._conjuncts - self._types
+        if self._graph.system.next in self._premises():  # a single action may not need them
+            conclusion = self._name(self._conclusion())
+            lemmas -= {lemma for lemma, target in self._graph.reasons if f"{target}'" == conclusion}
         return [
             n for n in reversed(self.proof.definitions) if n in lemmas and self._symbols.get(n) not in shown
         ]

@@ -1,7 +1,8 @@
 """Prove the cells of a graph.  All commands and all sources of lemmas get their proofs from here.
 
-A cell first tries its suggested plan, then the assumptions from the TLC model, and then the rungs of the
-ladder.  A row that is too hard as a whole is split into a cell for each action.
+A cell first tries its suggested plan, then adds the assumptions from the TLC model and its premises about the
+next state, and then climbs the ladder.
+A row that is too hard as a whole is split into a cell for each action.
 """
 
 from __future__ import annotations
@@ -244,7 +245,7 @@ class _Rounds:
         yield plan
         if plan.draft or (failures[key].is_cut_short and self._should_split(key)):
             return
-        plan = replace(plan, effort=choose_first_effort(builder, key))
+        plan = replace(plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key))
         optional = frozenset(builder.scope.optional)
         if builder.sizes.matter or not all(
             mentions_sizes(f, self._graph.system) for f in optional - plan.assumptions
@@ -255,14 +256,16 @@ class _Rounds:
             yield from climb_ladder(OpenCell(builder, key, plan, failures[key].is_cut_short), self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:
-        """Add to a suggested plan what other cells have needed."""
+        """The first attempt for a suggested plan.  It has what other cells have needed."""
         plan = self._graph.plans[key]
         if plan.effort is not None:
             return plan
         assumptions = plan.assumptions | self._list_free_assumptions(key)
         effort = choose_first_effort(self._builder, key)
         helpers = self._prover.helpers if self._depth > Depth.GLANCE else plan.helpers
-        return replace(plan, assumptions=assumptions, helpers=helpers, effort=effort)
+        # Few actions need the types of the next state, which are a large part of the query.
+        primed = plan.primed if plan.implied or self._builder.is_step_goal(key) else ()
+        return replace(plan, primed=primed, assumptions=assumptions, helpers=helpers, effort=effort)
 
     def _list_free_assumptions(self, key: CellKey) -> set[Term]:
         """Those that the proof has anyway.  ``Mode = "fast"`` stays in its row, which others may avoid."""

@@ -112,7 +112,7 @@ class InvariantProof(CellBuilder):
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
         premises = distinct((types, *needs, *(corollary.name for corollary in self.corollaries), own))
-        # A single action preserves the types so plainly that assuming it only adds quantifiers.
+        # Cells about quorums climb the ladder, where further quantifiers would mislead the solvers.
         is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
         primed = () if key.conjunct == types or is_plain else (types,)
         self.graph.plans[key] = self._with_facts(key, CellPlan(premises, primed), proposal)

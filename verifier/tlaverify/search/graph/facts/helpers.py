@@ -58,6 +58,7 @@ class Helpers(Enum):
     EXPANDED = auto()
 
 
+@lru_cache(maxsize=16)
 def is_large(system: TransitionSystem) -> bool:
     """Whether a circuit or a query for the whole next-state relation takes seconds."""
     return written_size(system.next, system.own, ()) > _SMALL_NODES
