@@ -25,6 +25,8 @@ def partial_proof(outcome: Inference) -> str | None:
         return None
     # Some cells are false, so none gets the attempts that are slow to fail.
     proof.prover.prove_cells(proof, Depth.BRIEF, exhaustive=True, locate=True)
+    for key, failure in proof.graph.failures.items():  # the user gets the simplest statement
+        proof.graph.failures[key] = replace(failure, plan=replace(failure.plan, primed=()))
     module = proof.write_module()
     checked = check_module(proof, module, proof.prover.trials, ALL_PASSES_BRIEFLY)
     omitted = {result.step: OpenLeaf("not proved") for result in checked.unproved}
