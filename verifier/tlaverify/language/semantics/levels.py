@@ -7,9 +7,8 @@ checker, but applied to terms instead of parse trees.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
 from types import MappingProxyType
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.kernel.binders import open_let
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
@@ -34,8 +33,7 @@ _NONE: Final[frozenset[Symbol]] = frozenset()
 _FREE: Final[Mapping[Symbol, Level]] = MappingProxyType({})
 
 
-@dataclass(frozen=True, slots=True)
-class Info:
+class Info(NamedTuple):
     """Level information of a term.
 
     level    the term's level if its free BOUND symbols are constants.
@@ -47,7 +45,7 @@ class Info:
 
     level: Level
     params: frozenset[Symbol] = _NONE
-    limits: Mapping[Symbol, Level] = field(default_factory=lambda: _FREE)
+    limits: Mapping[Symbol, Level] = _FREE
     fragile: frozenset[Symbol] = _NONE
 
 
@@ -223,7 +221,7 @@ class Analysis:
         known = self.lookup(op) if op.kind is Kind.DEFINED else self._lets.get(op)
         if known is not None:
             info = _application(known, args)
-            return info if op.kind is Kind.DEFINED else replace(info, params=info.params | {op})
+            return info if op.kind is Kind.DEFINED else info._replace(params=info.params | {op})
         joined = _join(args)
         if op.kind is Kind.CONSTANT:
             return joined

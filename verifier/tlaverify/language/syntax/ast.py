@@ -4,6 +4,9 @@ Every node has the span of its text.  Names have their canonical ASCII spelling 
 ``\\cup`` ...), whatever spelling or Unicode symbol the text uses.  Comments are gone.  Parentheses remain as
 nodes, because they affect how operators may be combined.
 
+Never change a node: use ``dataclasses.replace``.  The classes are not frozen only because that makes the
+creation of a node four times as slow (ADR 070).
+
 Source: L. Lamport, "Specifying Systems", part IV, and "TLA+2: A Preliminary Guide" for proofs, labels and
 subexpression names.
 """
@@ -15,7 +18,7 @@ from dataclasses import dataclass, field
 from tlaverify.kernel.diagnostic import Diagnostic
 
 
-@dataclass(frozen=True, slots=True, order=True)
+@dataclass(unsafe_hash=True, slots=True, order=True)
 class Span:
     """A range of text: lines and columns count from 1, columns in characters; the end is exclusive."""
 
@@ -28,14 +31,14 @@ class Span:
 NOWHERE = Span(0, 0, 0, 0)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Node:
     """The base class of all nodes.  Equality ignores spans."""
 
     span: Span = field(compare=False, repr=False, kw_only=True, default=NOWHERE)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Name(Node):
     """One component ``op(args)`` of a path.
 
@@ -47,21 +50,21 @@ class Name(Node):
     args: tuple[Expr, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Select(Node):
     """A component of a subexpression path: ``!1``, ``!<<``, ``!>>``, ``!@``, ``!:``."""
 
     what: str
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Args(Node):
     """A component ``!(e1, ..., en)`` of a subexpression path: instantiates bound variables."""
 
     args: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class OpApp(Node):
     """Operator application or reference: ``x``, ``a + b``, ``Op(e)``, ``I!Op(e)``, ``Op(a)!(m)!1``.
 
@@ -74,29 +77,29 @@ class OpApp(Node):
     path: tuple[Name | Select | Args, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class NumberLiteral(Node):
     value: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class DecimalLiteral(Node):
     text: str
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class StringLiteral(Node):
     """A string literal; ``value`` is unescaped and unquoted."""
 
     value: str
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Paren(Node):
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Junction(Node):
     """A bulleted list; ``op`` is ``/\\`` or ``\\/``."""
 
@@ -104,7 +107,7 @@ class Junction(Node):
     items: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class BindGroup(Node):
     """``x, y \\in S`` (``tupled`` false), ``<<x, y>> \\in S`` (true), or unbounded (``domain`` None)."""
 
@@ -114,7 +117,7 @@ class BindGroup(Node):
     name_spans: tuple[Span, ...] = field(compare=False, repr=False, default=())
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Quant(Node):
     """``kind`` is ``\\A``, ``\\E``, ``\\AA`` or ``\\EE``."""
 
@@ -123,18 +126,18 @@ class Quant(Node):
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Choose(Node):
     bind: BindGroup
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class SetEnum(Node):
     items: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class SetFilter(Node):
     """``{x \\in S : P}``."""
 
@@ -142,7 +145,7 @@ class SetFilter(Node):
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class SetMap(Node):
     """``{e : x \\in S, ...}``."""
 
@@ -150,7 +153,7 @@ class SetMap(Node):
     binds: tuple[BindGroup, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class FnCons(Node):
     """``[x \\in S, ... |-> e]``."""
 
@@ -158,7 +161,7 @@ class FnCons(Node):
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class FnApp(Node):
     """``f[e1, ..., en]``."""
 
@@ -166,7 +169,7 @@ class FnApp(Node):
     args: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class FnSet(Node):
     """``[S -> T]``."""
 
@@ -174,21 +177,21 @@ class FnSet(Node):
     codomain: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class RecCons(Node):
     """``[f |-> e, ...]``."""
 
     fields: tuple[tuple[str, Expr], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class RecSet(Node):
     """``[f : S, ...]``."""
 
     fields: tuple[tuple[str, Expr], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Field(Node):
     """``e.f``."""
 
@@ -196,19 +199,19 @@ class Field(Node):
     name: str
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Tuple(Node):
     items: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Times(Node):
     """``S1 \\X S2 \\X ...`` (one node for the whole unparenthesised product)."""
 
     factors: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Update(Node):
     """``![e1]...!.f = value``: each path element is the tuple of arguments in brackets, or a field name."""
 
@@ -216,25 +219,25 @@ class Update(Node):
     value: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Except(Node):
     fn: Expr
     updates: tuple[Update, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class At(Node):
     """``@`` in an EXCEPT value (or in a proof step: the previous right-hand side)."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class If(Node):
     test: Expr
     then: Expr
     other: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Case(Node):
     """``CASE p1 -> e1 [] ... [] OTHER -> e``."""
 
@@ -242,13 +245,13 @@ class Case(Node):
     other: Expr | None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class LetIn(Node):
     units: tuple[Unit, ...]
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Arity(Node):
     """A declared or formal operator: ``x`` has arity 0, ``F(_, _)`` arity 2."""
 
@@ -256,13 +259,13 @@ class Arity(Node):
     arity: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class LambdaExpr(Node):
     params: tuple[Arity, ...]
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Box(Node):
     """``[A]_v``."""
 
@@ -270,7 +273,7 @@ class Box(Node):
     sub: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Angle(Node):
     """``<<A>>_v``."""
 
@@ -278,7 +281,7 @@ class Angle(Node):
     sub: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Fairness(Node):
     """``WF_v(A)`` or ``SF_v(A)``; ``kind`` is ``WF_`` or ``SF_``."""
 
@@ -287,7 +290,7 @@ class Fairness(Node):
     action: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Label(Node):
     """``lab(x, y) :: e``."""
 
@@ -296,7 +299,7 @@ class Label(Node):
     body: Expr | AssumeProve
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class NewDecl(Node):
     """``NEW CONSTANT x \\in S``: ``kind`` is CONSTANT, VARIABLE, STATE, ACTION or TEMPORAL."""
 
@@ -305,7 +308,7 @@ class NewDecl(Node):
     domain: Expr | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class AssumeProve(Node):
     """``ASSUME a1, ... PROVE g``; ``boxed`` for the ``[]ASSUME ... []PROVE`` form."""
 
@@ -348,22 +351,22 @@ Expr = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class ConstantDecl(Node):
     ops: tuple[Arity, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class VariableDecl(Node):
     names: tuple[Arity, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class RecursiveDecl(Node):
     ops: tuple[Arity, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class OpDef(Node):
     """``Op(a, F(_)) == e``.
 
@@ -378,7 +381,7 @@ class OpDef(Node):
     pragma: str | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class FnDef(Node):
     """``f[x \\in S, ...] == e``."""
 
@@ -388,7 +391,7 @@ class FnDef(Node):
     local: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Substitution(Node):
     """``name <- value``; the value may name an operator (an OpApp without arguments, or a LambdaExpr)."""
 
@@ -396,7 +399,7 @@ class Substitution(Node):
     value: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class InstanceDef(Node):
     """``I(x) == INSTANCE M WITH ...``; ``name`` is None for a plain ``INSTANCE M WITH ...``."""
 
@@ -407,7 +410,7 @@ class InstanceDef(Node):
     local: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Assumption(Node):
     """ASSUME, ASSUMPTION or AXIOM."""
 
@@ -416,7 +419,7 @@ class Assumption(Node):
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Theorem(Node):
     """THEOREM, LEMMA, PROPOSITION or COROLLARY; ``proof`` is None if the text has none."""
 
@@ -426,7 +429,7 @@ class Theorem(Node):
     proof: Proof | None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class RefusedTheorem(Node):
     """A theorem whose statement has a syntax error (see ``recover``): only its name is known."""
 
@@ -434,12 +437,12 @@ class RefusedTheorem(Node):
     name: str | None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Separator(Node):
     """``----``."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Module(Node):
     """``problems`` are the errors in theorems that could not be read (see ``recover``).
 
@@ -453,22 +456,22 @@ class Module(Node):
     translated: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class OmittedProof(Node):
     pass
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Unreadable(OmittedProof):
     """A proof with a syntax error (see ``recover``)."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Obvious(Node):
     pass
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class By(Node):
     """``BY [ONLY] facts DEF defs``.
 
@@ -482,7 +485,7 @@ class By(Node):
     only: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Steps(Node):
     steps: tuple[Step, ...]
 
@@ -490,7 +493,7 @@ class Steps(Node):
 Proof = OmittedProof | Obvious | By | Steps
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class StepId(Node):
     """``<2>3.``: level 2, label ``3``; the label is None for an unnamed step (``<2>``, ``<2>.``)."""
 
@@ -503,48 +506,48 @@ class StepId(Node):
         return f"<{self.level}>{self.label or ''}"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Assertion(Node):
     statement: Expr | AssumeProve
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Suffices(Node):
     statement: Expr | AssumeProve
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class CaseStep(Node):
     condition: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Pick(Node):
     binds: tuple[BindGroup, ...]
     body: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Take(Node):
     binds: tuple[BindGroup, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Witness(Node):
     exprs: tuple[Expr, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Have(Node):
     formula: Expr
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Define(Node):
     units: tuple[Unit, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class UseHide(Node):
     """``USE``/``HIDE [ONLY] facts DEF defs``, at module level or as a step."""
 
@@ -554,7 +557,7 @@ class UseHide(Node):
     only: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Qed(Node):
     pass
 
@@ -564,7 +567,7 @@ StepBody = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(unsafe_hash=True, slots=True)
 class Step(Node):
     """One proof step; ``proof`` is None if the text has none, and for steps that need none."""
 

@@ -26,17 +26,17 @@ TAB = 8
 
 _HEADER = re.compile(r"-{4,}[ \t]*MODULE\b")
 _TOKEN = re.compile(
+    r'(?=["\\(=-])(?:'  # this skips most characters at once
     r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")'
     r"|(?P<quote>\")"
     r"|(?P<line>\\\*[^\n]*)"
     r"|(?P<block>\(\*)"
     r"|(?P<header>-{4,}[ \t\n]*MODULE\b)"
-    r"|(?P<end>={4,})"
+    r"|(?P<end>={4,}))"
 )
 _COMMENT_EDGE = re.compile(r"\(\*|\*\)")
 # SANY counts columns in UTF-16 units, so a character such as an emoji takes two.
 _WIDE = re.compile("[\t\U00010000-\U0010ffff]")
-_NOT_NEWLINE = re.compile(r"[^\n]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +100,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             message="this file has no module",
             hint="a module starts with a line such as ---- MODULE Name ---- and ends with ====",
         )
-    pieces = [_NOT_NEWLINE.sub(" ", text[: header.start()])]
+    pieces = [_to_blanks(text[: header.start()])]
     pragmas: list[Pragma] = []
     depth = 0
     at = header.start()
@@ -138,7 +138,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
                 pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
         if kind in ("block", "line", "quote"):
-            pieces.append(_NOT_NEWLINE.sub(" ", text[start:end]))
+            pieces.append(_to_blanks(text[start:end]))
         else:
             pieces.append(text[start:end])
         at = end
@@ -148,8 +148,12 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             depth -= 1
             if depth == 0:
                 break
-    pieces.append(_NOT_NEWLINE.sub(" ", text[at:]))
+    pieces.append(_to_blanks(text[at:]))
     return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs)
+
+
+def _to_blanks(text: str) -> str:
+    return "\n".join([" " * len(line) for line in text.split("\n")])
 
 
 def appended_modules(source: Source) -> Iterator[tuple[str, Source]]:

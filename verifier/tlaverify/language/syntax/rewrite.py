@@ -35,8 +35,8 @@ _LITERALS = "TRUE|FALSE|BOOLEAN|STRING|Nat|Int|Real|ℕ|ℤ|ℝ"
 # The first field of a record may be a keyword.  In a record set, only a keyword that names a value is
 # allowed.
 _FIRST_FIELD = re.compile(
-    rf"(?<=\[)(\s*)({'|'.join(sorted(RESERVED, key=len, reverse=True))}|{_LITERALS})(?=\s*(?:\|->|↦))"
-    rf"|(?<=\[)(\s*)({_LITERALS})(?=\s*:(?![:=>]))"
+    rf"\[(\s*)({'|'.join(sorted(RESERVED, key=len, reverse=True))}|{_LITERALS})(?=\s*(?:\|->|↦))"
+    rf"|\[(\s*)({_LITERALS})(?=\s*:(?![:=>]))"
 )
 _ASTRAL = re.compile("[\U00010000-\U0010ffff]")
 
