@@ -78,7 +78,10 @@ def test_a_false_twin_is_not_proved(capsys: Capture, module: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("module", "assumption"),
-    [("Routes", r"Route \in [Path -> [attempts : Nat, backend : Backend]]"), ("Backoff", r"Delays \in Seq(Nat)")],
+    [
+        ("Routes", r"Route \in [Path -> [attempts : Nat, backend : Backend]]"),
+        ("Backoff", r"Delays \in Seq(Nat)"),
+    ],
 )
 def test_the_type_of_a_nested_constant_is_listed(capsys: Capture, module: str, assumption: str) -> None:
     code, found = infer(capsys, module)
@@ -105,7 +108,7 @@ def test_a_model_without_constants_is_settled_by_exploration(capsys: Capture) ->
         ("Factor == 4", "Factor == CASE x > 0 -> 4 [] x < 9 -> 2", ""),
         ("_<<x, y>>", "_x", ""),
         ("y' = y", r"\E n \in Nat : y' = n \div 100000", ""),
-        ("y' = y", "y' = y /\\ TLCGet(\"level\") < 900", ""),
+        ("y' = y", 'y\' = y /\\ TLCGet("level") < 900', ""),
         ("(x * Factor) % 211", "(x + 3) % 300001", ""),
     ],
 )

@@ -74,7 +74,9 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 10.0
-"""For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
+"""For so long, the exploration takes turns with the searches."""
+_SEARCH_WEIGHT: Final = 4
+"""All searches together get four times its time, because most bugs lie in its first states."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
@@ -383,7 +385,7 @@ class _Session:
                     break
 
         def rank(seconds: float) -> float:
-            return seconds / max(1, len(checks))
+            return _SEARCH_WEIGHT * seconds / max(1, len(checks))
 
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:

@@ -11,7 +11,7 @@ from typing import Final
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, distinct
-from tlaverify.search.graph.facts.helpers import Helpers
+from tlaverify.search.graph.facts.helpers import Helpers, is_large
 from tlaverify.search.graph.facts.library_facts import triggered_facts
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
@@ -86,12 +86,14 @@ def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
     facts, system = cell.plan.facts, cell.builder.problem.system
     if OPERATORS in facts:
         yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
+    elif cell.key.column == NEXT and is_large(system):
+        return  # all actions together have too many uses, and the row is split if it matters
     elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
         yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
 def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
-    if not cell.is_cut_short:
+    if not cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=_UNTYPED)
 
 

@@ -10,7 +10,7 @@ from tlaverify.check.proofs.module import ProofModule
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import FIRST_PASSES, Effort
-from tlaverify.search.engine.turns import without_checkpoints
+from tlaverify.search.engine.turns import seconds_spent, without_checkpoints
 from tlaverify.search.graph.cells import distinct
 from tlaverify.search.graph.facts.operators import Use, find_uses, guess_facts
 from tlaverify.search.graph.facts.writer import OperatorFacts
@@ -23,8 +23,8 @@ _WALK_SHARE: Final = 0.1
 """A few dozen states refute a wrong law, and the prover has the last word."""
 _EFFORTS: Final = (FIRST_PASSES, Effort("", 0.1, ("untyped",)))
 """The steps are small, so more effort would only prolong the failures."""
-_MAX_SITES: Final = 12
-"""Each site takes about half a second."""
+_MAX_WASTE: Final = 1.5
+"""After so many nominal seconds for wrong guesses, the operators of a system are probably beyond these facts."""
 
 
 class OperatorTheorems:
@@ -32,6 +32,7 @@ class OperatorTheorems:
 
     def __init__(self, trials: CellTrials) -> None:
         self._trials = trials
+        self._wasted = 0.0
         self._facts: dict[Term, OperatorFacts | None] = {}
         self._walks: list[Walks] | None = None
 
@@ -41,7 +42,7 @@ class OperatorTheorems:
         for formula in formulas:
             for site, use in find_uses(formula, problem.system).items():
                 key = canonical(site.close(site.term))
-                if key not in self._facts and len(self._facts) < _MAX_SITES:
+                if key not in self._facts and self._wasted < _MAX_WASTE:
                     with without_checkpoints():  # or another search may take the same names
                         self._facts[key] = self._prove_best_guess(problem, site, use)
                 found[site] = self._facts.get(key)
@@ -51,7 +52,14 @@ class OperatorTheorems:
         taken = {unit.identifier for facts in self._facts.values() if facts for unit in facts.units}
         taken.update(problem.system.module.scope.names)
         guesses = guess_facts(problem, site, use, partial(self._is_true, problem), taken)
-        return next((facts for facts in guesses if self._is_proved(problem, facts)), None)
+        for facts in guesses:
+            began = seconds_spent()
+            if self._is_proved(problem, facts):
+                return facts
+            self._wasted += seconds_spent() - began
+            if self._wasted >= _MAX_WASTE:
+                break
+        return None
 
     def _is_true(self, problem: Problem, formula: Term) -> bool:
         if self._walks is None:

@@ -101,12 +101,14 @@ class InvariantProof(CellBuilder):
         own = target if self.is_step_goal(key) else key.conjunct
         if proposal.needs:
             needs = list(self._list_needs(own, key.column, proposal))
-        elif key.conjunct == types != target:  # other goals can use the types best if they need nothing
+        elif (
+            key.conjunct == types != target and not self.problem.typing.open
+        ):  # other goals can use the types best if they need nothing
             needs = []
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
         premises = distinct((types, *needs, own))
-        # A single action preserves the types so plainly that assuming it only adds quantifiers.
+        # Cells about quorums climb the ladder, where further quantifiers would mislead the solvers.
         is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
         primed = () if key.conjunct == types or is_plain else (types,)
         self.graph.plans[key] = self._with_facts(key, CellPlan(premises, primed), proposal)

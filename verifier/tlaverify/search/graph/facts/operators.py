@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import beta
+from tlaverify.kernel.rewrite import beta, replace_terms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -110,7 +110,8 @@ def _guess_choice_facts(
         "EXTREMUM": extremum,
         "MEASURE": beta(measure, (writer.refer("i"),)),
         "IS_EXTREME": instantiate(extremum, [best]),
-        "IS_WITNESS": choice.accepts(best),
+        "IS_WITNESS": replace_terms(choice.accepts(best), {choice.candidates: candidates}),
+        "HAS_WITNESS": replace_terms(choice.accepts(choice.site.term), {choice.candidates: candidates}),
     }
     # Nothing would say that a folded operator of the state keeps its value in a step.
     folded = operator if operator is not None and operator.level is Level.CONSTANT else None

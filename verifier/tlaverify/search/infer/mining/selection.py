@@ -197,7 +197,7 @@ class FactSelection:
                 return False
             target = failure[0]
             is_hopeless = (
-                target not in (self._goal, *self._mine.written)
+                target not in (self._goal, *self._known, *self._mine.written)
                 and len(self.support.get(target, ())) >= _MAX_SUPPORT
             )
             if (is_hopeless or not self._exclude(*failure)) and not self.drop(target):
@@ -206,10 +206,10 @@ class FactSelection:
         return True
 
     def drop(self, lemma: Term) -> bool:
-        """Ban a lemma.  Returns False if it is the goal."""
+        """Ban a lemma.  Returns False if it is the goal, or if all steps assume it."""
         self.banned.add(lemma)
         self._dropped += 1
-        return lemma != self._goal
+        return lemma != self._goal and lemma not in self._known
 
     def strengthen(self, target: Term, action: int | None) -> bool:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
@@ -239,7 +239,12 @@ class FactSelection:
     def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
         for number in splicer.actions_on(target) if action is None else [action]:
-            splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES, repeat=repeat)
+            splicer.splice(
+                self._invariant,
+                splicer.causes(target, [number]),
+                (5 if self.with_clauses else 2) * TRIES,
+                repeat=repeat,
+            )
             states = splicer.satisfying(self._invariant)
             for undefined in (False, True):
                 found = splicer.counterexamples(target, states, number, undefined)

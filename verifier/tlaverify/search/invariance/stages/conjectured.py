@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction
 from tlaverify.search.engine.turns import Cost, pause
@@ -9,8 +11,9 @@ from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.mined import SelectionProver
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -18,30 +21,49 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 def with_conjectures(run: InferenceRun) -> Synthesised | None:
     """Prove the goal with the conjectures that exclude its spliced counterexamples.  Raises Violated."""
-    problem = run.problem
-    goal, types = problem.searched, problem.typing.formula
-    if run.is_large and not run.shared.proved.find(types):
-        return None  # the mining stage finds weaker types, and has the conjectures, too
-    if not run.is_large and not _has_arithmetic(problem):
+    if not run.is_large and not _has_arithmetic(run.problem):
         return None  # for labels and sets in a small model, the learners are as fast, and miss nothing
     pause(Cost.WRITTEN)
     run.on_status("trying equations and bounds")
     if (mine := run.find_quick_mine()) is None:
         return None
+    problem, shared = _choose_types(run), run.shared
+    goal, types = problem.searched, problem.typing.formula
     for walks in mine.evidence:
         walks.check(problem.goal)
-    selection = FactSelection(mine, goal, [types], {}, run.shared.proved.statements, with_clauses=False)
-    # A spliced state in which a CHOOSE has no value is no counterexample, but the prover considers it.
-    witnesses = (
-        c.site.close(c.has_candidate) for c in find_choices((goal, problem.system.next), problem.system)
-    )
-    selection.require(
-        goal, [f for f in witnesses if variables_in(f, problem.system.definitions) and mine.is_true(f)]
-    )
-    selection.require(goal, _list_finite_sets(problem, mine))
-    if not mine.is_true(goal) or not mine.is_true(types):
+    if types in shared.unproved or not mine.is_true(goal) or not mine.is_true(types):
         return None
-    return SelectionProver(run, problem, selection, deepest=Depth.PATIENT).prove()
+    selection = FactSelection(mine, goal, [types], {}, shared.proved.statements, with_clauses=False)
+    selection.require(goal, [*_list_witnesses(problem, mine), *_list_finite_sets(problem, mine)])
+    if problem.typing.open and types != goal:
+        selection.require(goal, [types])
+    found = SelectionProver(run, problem, selection, deepest=Depth.PATIENT).prove()
+    if types in selection.banned - {goal}:
+        shared.unproved.add(types)
+    return found
+
+
+def _choose_types(run: InferenceRun) -> Problem:
+    """If the types are not inductive, leave out their upper bounds, and let them have lemmas."""
+    problem, shared = run.problem, run.shared
+    typing, system = shared.typing or problem.typing, problem.system
+    if typing.formula not in shared.open_types or shared.proved.find(typing.formula):
+        return replace(problem, typing=typing)
+    wider = with_wider_types(problem, sets=True).typing
+    if run.is_large:
+        wider = wider.only(
+            dependencies_of(system).closure(variables_in(problem.searched, system.definitions))
+        )
+    return replace(problem, typing=replace(wider, open=not shared.proved.find(wider.formula)))
+
+
+def _list_witnesses(problem: Problem, mine: Mine) -> list[Term]:
+    """That each CHOOSE has a candidate.  Splicing skips a state without one, but the prover considers it."""
+    choices = find_choices((problem.searched, problem.system.next), problem.system)
+    claims = (choice.site.close(choice.has_candidate) for choice in choices)
+    return [
+        claim for claim in claims if variables_in(claim, problem.system.definitions) and mine.is_true(claim)
+    ]
 
 
 def _has_arithmetic(problem: Problem) -> bool:

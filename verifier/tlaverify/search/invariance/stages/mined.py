@@ -214,13 +214,16 @@ class SelectionProver:
     def _check(self) -> Synthesised | tuple[Term, CellKey]:
         """The proof of the selected invariant, or else a conjunct and its failing cell."""
         model, goal = self._run.shared.proved, self._problem.searched
-        lemmas = list(dict.fromkeys(self._selection.lemmas))
+        types = self._problem.typing.formula
+        lemmas = [lemma for lemma in dict.fromkeys(self._selection.lemmas) if lemma != types]
         proof = None
         if lemmas and self._selection.is_consequence():
             proof = model.propose_consequence(self._problem, lemmas, Depth.BRIEF)
         proof = proof or model.propose_predicates(self._problem, lemmas)
         if failed := proof.find_failure(self._depth, locate=True):
             formulas = {c.name: formula for c, formula in zip(proof.lemmas.values(), lemmas, strict=True)}
+            if types in self._selection.lemmas:
+                formulas[proof.types.name] = types
             return formulas.get(failed.conjunct, goal), failed
         result = check_proof(proof)
         if is_open(result):  # a QED step or an auxiliary theorem, which no lemma can help
