@@ -36,6 +36,9 @@ class Columns:
     ) -> None:
         self.scope: Final = scope
         self.system: Final = evidence[0].instance.system
+        # A lemma can mention Cardinality only if the module, or an added assumption, brings it into scope.
+        has_sizes = self.system.module.scope.lookup("Cardinality") is not None
+        self._cardinality: Final = cardinality_of(self.system) if has_sizes else None
         self._rows: Final = sample_rows(scope, evidence, _ROWS)
         self.every: Final = (1 << len(self._rows)) - 1
         self._columns: Final[dict[Term, Column]] = {}
@@ -102,11 +105,15 @@ class Columns:
             [*(self._conditions[side] for side in formula.args if side in self._conditions), formula]
         )
 
+    def list_sizes(self) -> list[Term]:
+        cardinality = self._cardinality
+        return [Apply(cardinality, (term,)) for term in self.select(frozenset)] if cardinality else []
+
     def list_counts(self) -> Iterator[Term]:
         """The sizes of the sets, and the numbers of processes that have a label, a flag or a key."""
-        if (cardinality := cardinality_of(self.system)) is None:
+        if (cardinality := self._cardinality) is None:
             return
-        yield from (Apply(cardinality, (term,)) for term in self.select(frozenset))
+        yield from self.list_sizes()
         for path in self.others:
             process = path.scope[-1]
             if process.domain is None or path.guards or not is_known_finite(process.domain, self.system):

@@ -141,14 +141,19 @@ class _ScopeConjectures:
         table = self._table
         yield from (close(table.scope, equation) for equation in self._find_concatenations())
         numbers = list(filter(table.is_total, self._numbers))
-        if not all(map(table.is_constant, numbers)):
-            counts = [count for count in table.list_counts() if table.is_total(count)]
-            terms = [Num(1), *numbers, *counts][:_MAX_NUMBERS]
-            rows = list(dict.fromkeys(zip(*map(table.list_values, terms), strict=True)))
+        counters = [number for number in numbers if not table.is_constant(number)]
+        if not counters:
+            return
+        counts = [count for count in table.list_counts() if table.is_total(count)]
+        values = {term: table.list_values(term) for term in (Num(1), *numbers, *counts)}
+        # A basis of all equations may hide the plain one that says what a counter counts.
+        groups = [[counter, *counts] for counter in counters if counts and table.is_own(counter)]
+        for terms in (group[:_MAX_NUMBERS] for group in (*groups, list(values))):
+            rows = list(dict.fromkeys(zip(*(values[term] for term in terms), strict=True)))
             charge(Operation.LEARNER_NODE, len(rows) + len(terms) ** 2)
             for sides in solve_equations(terms, rows):
                 used = [term for term, _ in sides]
-                if table.is_own(*used) and any(t in numbers and not table.is_constant(t) for t in used):
+                if table.is_own(*used) and not set(counters).isdisjoint(used):
                     yield close(table.scope, write_equation(sides))
 
     def list_unguarded(self) -> Iterator[Term]:
@@ -208,9 +213,7 @@ class _ScopeConjectures:
                 if not members.isdisjoint(table[term]) and not table.is_constant(term)
             )
             tests += (
-                builtin("\\in", term, whole)
-                for term in elements
-                if term in table.keys or term not in self._numbers
+                builtin("\\in", term, whole) for term in elements if term.free or term not in self._numbers
             )
         return tests
 
@@ -247,6 +250,14 @@ class _ScopeConjectures:
                 yield _Atom(
                     table.add_conditions(builtin("=", left, right)), self._compare("=", left, right)[0]
                 )
+        counters = [number for number in self._numbers if not table.is_constant(number)][:_MAX_OPERANDS]
+        pairs = [pair for pair in combinations(counters, 2) if self._are_related(*pair)]
+        for pair in (
+            *product(counters, table.list_sizes()),
+            *pairs,
+        ):  # one is updated a step before the other
+            for left, right in (pair, *((a, builtin("+", b, Num(1))) for a, b in permutations(pair))):
+                yield _Atom(builtin("=", left, right), self._compare("=", left, right)[0])
         for number in self._numbers:
             yield _Atom(table.add_conditions(builtin("=", number, Num(0))), table[number].get(0, 0))
 
@@ -267,6 +278,10 @@ class _ScopeConjectures:
         pairs = [*product(self._shifted, self._numbers), *combinations(self._numbers, 2)]
         pairs = [pair for pair in pairs if self._are_related(*pair) and pair[1] not in subterms(pair[0])]
         pairs += ((Num(0), number) for number in self._numbers if not table.is_constant(number))
+        for number in self._numbers:  # a counter may begin at another numeral
+            least = min(value for value in table[number] if isinstance(value, int))
+            if least > 1 and not table.is_constant(number):
+                yield _Atom(builtin("<=", Num(least), number), sum(table[number].values()))
         for pair in pairs:
             for lower, upper in permutations(pair):
                 at_most, below = self._compare("<=", lower, upper)[0], self._compare("<=", upper, lower)[1]

@@ -29,8 +29,6 @@ _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 _MAX_SECONDS: Final = 15.0
 """The nominal seconds between two questions to the prover.  Successful selections take less than half."""
-_CONJECTURE_SECONDS: Final = 4.0
-"""The same without clauses.  The learners wait for this."""
 _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _MAX_SUPPORT: Final = 5
@@ -136,6 +134,9 @@ class FactSelection:
         with_clauses: bool = True,
     ) -> None:
         self.with_clauses: Final = with_clauses
+        self.seconds = _MAX_SECONDS
+        self.is_late = False
+        """Whether ``complete`` has last failed because it took more than ``seconds``.  It can then go on."""
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
         self.proved: Final = proved
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
@@ -187,11 +188,13 @@ class FactSelection:
 
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
-        deadline = seconds_spent() + (_MAX_SECONDS if self.with_clauses else _CONJECTURE_SECONDS)
+        deadline = seconds_spent() + self.seconds
+        self.is_late = False
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
             if seconds_spent() > deadline:
+                self.is_late = True
                 return False
             if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
                 return False

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction
-from tlaverify.search.engine.turns import Cost, pause
+from tlaverify.search.engine.turns import Cost, pause, seconds_spent, without_checkpoints
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
@@ -17,6 +18,11 @@ from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.mined import SelectionProver
 from tlaverify.search.invariance.stages.state import InferenceRun
+
+_SELECTION_SECONDS: Final = (1.0, 3.0)
+"""The nominal seconds for a selection in each round.  One or two lemmas fit into the first."""
+_MAX_WASTE: Final = 4.0
+"""After so many nominal seconds without a proof, no goal of the model gets a second round."""
 
 
 def with_conjectures(run: InferenceRun) -> Synthesised | None:
@@ -37,10 +43,26 @@ def with_conjectures(run: InferenceRun) -> Synthesised | None:
     selection.require(goal, [*_list_witnesses(problem, mine), *_list_finite_sets(problem, mine)])
     if problem.typing.open and types != goal:
         selection.require(goal, [types])
-    found = SelectionProver(run, problem, selection, deepest=Depth.PATIENT).prove()
+    found = _prove_in_rounds(run, problem, selection)
     if types in selection.banned - {goal}:
         shared.unproved.add(types)
     return found
+
+
+def _prove_in_rounds(run: InferenceRun, problem: Problem, selection: FactSelection) -> Synthesised | None:
+    """The easy goals of a model go first, because the others often need them as lemmas."""
+    prover, shared = SelectionProver(run, problem, selection, deepest=Depth.PATIENT), run.shared
+    for seconds in _SELECTION_SECONDS:
+        selection.seconds, began = seconds, seconds_spent()
+        with without_checkpoints():  # or several goals would select and prove the same lemmas side by side
+            found = prover.prove()
+        shared.conjecturing = 0.0 if found else shared.conjecturing + seconds_spent() - began
+        if found or not selection.is_late:
+            return found
+        pause(Cost.WRITTEN)
+        if shared.conjecturing > _MAX_WASTE:
+            break
+    return None
 
 
 def _choose_types(run: InferenceRun) -> Problem:
@@ -75,6 +97,8 @@ def _has_arithmetic(problem: Problem) -> bool:
 def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     """The facts about a fold or a choice may need a finite set.  No counterexample can show that."""
     system, texts = problem.system, (problem.searched, problem.system.next)
+    if system.module.scope.lookup(IS_FINITE.name) is None:
+        return []
     sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
     sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))

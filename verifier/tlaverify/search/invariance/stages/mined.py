@@ -205,7 +205,7 @@ class SelectionProver:
         self._postponed = set()
         if selection.lemmas != before or selection.strengthen(target, action):
             return True
-        if action is None or not selection.with_clauses:
+        if action is None:
             return False
         where = self._run.checker.prover.pool.open_context
         solve = partial(solve_counterexample, self._problem, target=target, action=action, where=where)

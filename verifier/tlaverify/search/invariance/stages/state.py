@@ -40,6 +40,7 @@ class SharedState:
 
     open_types  the type invariants that the prover did not find inductive.
     learning    the nominal seconds of the learner's first turns since it has last proved a goal.
+    conjecturing  the same for the conjectures.
     typing      a proved type invariant for all variables.
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
@@ -53,6 +54,7 @@ class SharedState:
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
     learning: float = 0.0
+    conjecturing: float = 0.0
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
