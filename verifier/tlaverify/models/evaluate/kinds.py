@@ -19,7 +19,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Mapping
 from typing import Any, Final, TypeAlias
 
-from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Function, Model, Value
+from tlaverify.models.evaluate.values import Boolean, Function, Model, Value
 
 Kind: TypeAlias = "str | tuple[Any, ...]"
 
@@ -30,7 +30,6 @@ _COMPOSITE: Final = (Function, frozenset, tuple)
 _ATOMS: Final[dict[type, Kind]] = {int: "integer", str: "string", Boolean: "Boolean", Model: ANY}
 _MAX_CACHED: Final = 20_000
 """The cache of kinds is cleared at this size, because it keeps temporary values alive."""
-_KIND_CACHE: Final[dict[Value, Kind | None]] = {}
 _INTERNED: Final[dict[Kind, Kind]] = {}
 _COMMON_CACHE: Final[dict[tuple[int, int], Kind | None]] = {}
 
@@ -56,25 +55,30 @@ def function_of(argument: Kind | None, values: Mapping[Any, Kind | None]) -> Kin
 
 def kind_of(value: Value) -> Kind | None:
     """The kind of the value.  None if it has none, or contains a lazy set or function."""
-    atom = _ATOMS.get(type(value))
-    if atom is not None:
-        return atom
-    if not isinstance(value, _COMPOSITE):
-        return None
-    found = _KIND_CACHE.get(value)
-    if found is None and value not in _KIND_CACHE:
-        if len(_KIND_CACHE) >= _MAX_CACHED:
-            _KIND_CACHE.clear()
-        found = _KIND_CACHE[value] = _find_kind(value)
-    return found
+    return KINDS[value] if type(value) in _COMPOSITE else _ATOMS.get(type(value))
 
 
-def _find_kind(value: frozenset[Value] | FiniteFunction) -> Kind | None:
+class _Kinds(dict[Value, "Kind | None"]):
+    def __missing__(self, value: Value) -> Kind | None:
+        if len(self) >= _MAX_CACHED:
+            self.clear()
+        found = self[value] = _find_kind(value)
+        return found
+
+
+KINDS: Final = _Kinds()
+"""``kind_of`` as a table, which saves a call in the innermost loops."""
+
+
+def _find_kind(value: Value) -> Kind | None:
+    of_part = KINDS.__getitem__
     if isinstance(value, frozenset):
-        return set_of(join(map(kind_of, value)))
+        return set_of(join({*map(of_part, value)}))
     if isinstance(value, tuple):
-        return function_of("integer" if value else ANY, dict(enumerate(map(kind_of, value), 1)))
-    return function_of(join(map(kind_of, value)), {k: kind_of(v) for k, v in value.items()})
+        return function_of("integer" if value else ANY, dict(enumerate(map(of_part, value), 1)))
+    if isinstance(value, Function):
+        return function_of(join({*map(of_part, value)}), {k: KINDS[v] for k, v in value.items()})
+    return _ATOMS.get(type(value))
 
 
 def join(kinds: Iterable[Kind | None]) -> Kind | None:

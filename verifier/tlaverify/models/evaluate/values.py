@@ -24,6 +24,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, ClassVar, Final, TypeAlias
 
 if TYPE_CHECKING:
@@ -68,6 +69,9 @@ Truth = bool | Undefined
 
 _FIELD: Final = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")
 """The syntax of a record field's name."""
+
+
+_KNOWN_HASH: Final = attrgetter("known_hash")
 
 
 class Boolean:
@@ -139,8 +143,14 @@ class Function(dict["Value", "Value"]):
         except AttributeError:
             known = None
         if known is None:
-            known = self.known_hash = hash(frozenset(self.items()))
+            known = self.known_hash = hash(frozenset(self._hashed_pairs()))
         return known
+
+    def _hashed_pairs(self) -> Iterable[object]:
+        """In a bag of messages, the arguments know their hashes.  Asking each for it would take a call."""
+        if type(next(iter(self), None)) is Function and {*map(type, self)} == {Function}:
+            return zip(map(_KNOWN_HASH, self), self.values(), strict=True)
+        return self.items()
 
     def __reduce__(self) -> tuple[object, ...]:
         return Function, (dict(self),)
@@ -259,7 +269,8 @@ def pairs(f: FiniteFunction) -> Mapping[Value, Value]:
 
 
 def domain(f: FiniteFunction) -> frozenset[Value]:
-    return frozenset(range(1, len(f) + 1)) if isinstance(f, tuple) else frozenset(f)
+    # A set takes over the hashes of a plain dict, but not those of a subclass.
+    return frozenset(range(1, len(f) + 1) if isinstance(f, tuple) else f.copy())
 
 
 _MAX_CACHED: Final = 20_000

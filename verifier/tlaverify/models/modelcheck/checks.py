@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import starmap
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.sequent import Place
@@ -25,7 +26,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.split import SplitProperty, split_property, state_predicates
-from tlaverify.models.modelcheck.step_tests import StepTest, StepTests
+from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest, StepTests
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, both, fairness_of, negated
 from tlaverify.models.modelcheck.violations import violation_of
 from tlaverify.models.states.overrides.run import Moment
@@ -41,12 +42,15 @@ An initial state has no first key.  A deadlock, or an error in an action, has no
 
 @dataclass(frozen=True, slots=True)
 class PartialCheck:
-    """A part of a check that single states or steps decide.  For ``tentative`` see ``SplitProperty``."""
+    """A part of a check that single states or steps decide.  For ``tentative`` see ``SplitProperty``.
+
+    holds_in_all  tests many keys at once; for an action, pairs of keys.
+    """
 
     check: Check
     atom: StepAtom
     holds: StepTest
-    holds_in_all: Callable[[Sequence[int]], bool]
+    holds_in_all: BatchTest
     tentative: bool
 
 
@@ -130,23 +134,35 @@ class Checks:
             self.state_tests.append(self._new_test(check, replace(atom, term=term), tentative))
 
     def _new_test(self, check: Check, atom: StepAtom, tentative: bool) -> PartialCheck:
-        if atom.positive and (narrow := self._test_action_first(atom)) is not None:
-            return PartialCheck(check, atom, narrow, lambda _: True, tentative)
-        if atom.positive:
-            formula = self._space.invariant(atom.term, atom.bindings)
-            return PartialCheck(check, atom, formula.value, formula.holds_in_all, tentative)
-        holds = self.tests(atom)
-        return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)), tentative)
+        is_action = bool(self._model.instance.reads(atom.term).after)
+        if not atom.positive:
+            holds = self.tests(atom)
+            if is_action:
+                return PartialCheck(check, atom, holds, lambda steps: all(starmap(holds, steps)), tentative)
+            return PartialCheck(check, atom, holds, lambda keys: all(map(holds, keys, keys)), tentative)
+        if (narrow := self._test_action_first(atom)) is not None:
+            return PartialCheck(check, atom, *narrow, tentative)
+        formula = self._space.invariant(atom.term, atom.bindings)
+        batch: BatchTest = formula.holds_on_all if is_action else formula.holds_in_all
+        return PartialCheck(check, atom, formula.value, batch, tentative)
 
-    def _test_action_first(self, atom: StepAtom) -> StepTest | None:
+    def _test_action_first(self, atom: StepAtom) -> tuple[StepTest, BatchTest] | None:
         """Test ``[A]_vars`` by A alone, if that reads fewer variables.  Its cache then hits more often."""
         space, term = self._space, atom.term
         reads = space.instance.reads
         if not is_builtin(term, "[]_") or not reads(term.args[0]).after < reads(term).after:
             return None
-        action, whole = (space.evaluator(part, atom.bindings) for part in (term.args[0], term))
+        action, whole = (space.invariant(part, atom.bindings) for part in (term.args[0], term))
         changed = space.projection(reads(term).after)
-        return lambda key, after: not (key ^ after) & changed.mask or action(key, after) or whole(key, after)
+
+        def holds(key: int, after: int) -> bool:
+            return not (key ^ after) & changed.mask or action.value(key, after) or whole.value(key, after)
+
+        def holds_on_all(steps: Sequence[tuple[int, int]]) -> bool:
+            moves = [step for step in steps if (step[0] ^ step[1]) & changed.mask]
+            return action.holds_on_all(moves) or all(starmap(holds, moves))
+
+        return holds, holds_on_all
 
     @property
     def wanted(self) -> bool:

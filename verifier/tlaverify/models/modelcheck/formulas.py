@@ -8,6 +8,7 @@ errors: if the tracked code fails, the second cache is dropped.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from itertools import repeat, starmap
 from typing import Any, Final
 
 from tlaverify.kernel.meter import Operation, charge
@@ -20,6 +21,8 @@ from tlaverify.models.states.tracking import CellChange, TrackedState, TrackedSu
 
 _MAX_CACHED: Final = 4096
 """The number of values that are kept by variables.  Breadth-first search often needs recent ones."""
+_MAX_TRUE_STEPS: Final = 4 * _MAX_CACHED
+"""A state has several steps."""
 _MISSES_PER_REVIEW: Final = 4_000
 _LOOKUPS_PER_MISS: Final = 2
 """Tracked code is about this much slower than ordinary code."""
@@ -47,6 +50,7 @@ class CachedTerm:
         self._is_step, self._split = bool(reads.after), invariant and not reads.after
         self._on_stuttering = is_builtin(term, "[]_") if is_builtin_of(term, ("[]_", "<<>>_")) else None
         self._by_variables: dict[object, Any] = {}
+        self._true_steps: set[tuple[int, int]] = set()
         self._by_cells: list[tuple[Tree, GroundCode]] = []
         self._trackable = formula and instance.is_trackable(term)
         self._plain_calls = self._lookups = self._misses = 0
@@ -58,12 +62,33 @@ class CachedTerm:
         """Whether a state predicate is true for all keys.  It must not read the level."""
         known = self._by_variables
         new = [key for key in dict.fromkeys(map(self._now.mask.__and__, keys)) if not known.get(key)]
-        if not self._by_cells or not self._from_cells(new):
+        if not (self._from_cells(new) if self._by_cells else self._holds_plainly(new)):
             return all(map(self._of_state, new, new))
         if len(known) >= _MAX_CACHED:
             known.clear()
         known.update(dict.fromkeys(new, True))
         return True
+
+    def holds_on_all(self, steps: Iterable[tuple[int, int]]) -> bool:
+        """Whether an action is true for all pairs of keys.  It must not read the level."""
+        mask = self._now.mask | self._after.mask
+        new = {(key & mask, after & mask) for key, after in steps} - self._true_steps
+        if not all(starmap(self._cached, new)):
+            return False
+        if len(self._true_steps) >= _MAX_TRUE_STEPS:
+            self._true_steps.clear()
+        self._true_steps |= new
+        return True
+
+    def _holds_plainly(self, keys: Sequence[int]) -> bool:
+        """Evaluate the predicate in one tight loop.  False leaves the keys to ``_of_state``."""
+        if self._trackable:
+            return False
+        self._space.instance.count_calls(self._function, len(keys))
+        try:
+            return all(map(self._function, map(self._space.state, keys), *map(repeat, self._arguments)))
+        except FAILURES:
+            return False
 
     def require_values(self, keys: Sequence[int]) -> None:
         """Evaluate a state function for all keys, only to meet its errors."""
@@ -159,9 +184,11 @@ class CachedTerm:
 
     def _start_tracking(self) -> None:
         instance, whole = self._space.instance, (self._term, self._bindings)
+        if not self._is_step and self._now.cells.bit_count() < 2:
+            return  # both caches would have the same keys
         try:
             parts = ground_conjuncts(instance, *whole) if self._split else [whole]
-            codes = compile_ground(instance, parts, action=False)
+            codes = compile_ground(self._space, parts, action=False)
         except (NotExplored, RecursionError):
             return
         self._by_cells = [(self._space.forest.tree(), code) for code in codes]

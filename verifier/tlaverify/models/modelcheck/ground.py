@@ -30,6 +30,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.states.instance import Instance
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
@@ -58,14 +59,14 @@ def ground_conjuncts(instance: Instance, formula: Term, bindings: Bindings) -> l
     return _Splitter(instance, "/\\", Binder.FORALL).split(formula, bindings, _MAX_INSTANCES)
 
 
-def compile_ground(instance: Instance, parts: Sequence[GroundTerm], action: bool) -> list[GroundCode]:
+def compile_ground(space: KeySpace, parts: Sequence[GroundTerm], action: bool) -> list[GroundCode]:
     """The code of each part.  Instances of one term share a function.  Raises NotExplored."""
     params: dict[Term, dict[Symbol, frozenset[Value]]] = {term: {} for term, _ in parts}
     for term, bindings in parts:
         for symbol, value in bindings:
             if symbol in term.free:
                 params[term][symbol] = params[term].get(symbol, frozenset()) | {value}
-    functions = {term: instance.tracked(term, own, action) for term, own in params.items()}
+    functions = {term: space.instance.tracked(term, own, action, space.split) for term, own in params.items()}
     return [GroundCode(functions[t], tuple(dict(bindings)[s] for s in params[t])) for t, bindings in parts]
 
 

@@ -19,7 +19,8 @@ CaseName: TypeAlias = tuple[int, int, int]
 CaseResult: TypeAlias = tuple[CaseName, int, list[CellSet], Steps]
 """A case, a key, the cells that were read, and the steps."""
 
-_RECENT_STATES: Final = 64
+_RECENT_STATES: Final = 1024
+"""Each invariant goes through the same chunk of a wave."""
 
 
 class KeySpace:
@@ -38,6 +39,12 @@ class KeySpace:
         self.state: Final = Memo(self.layout.state, _RECENT_STATES).__getitem__
         self.news: list[CaseResult] | None = None
         """While workers run, the results that the other processes have not been sent yet."""
+
+    @property
+    def split(self) -> set[Symbol]:
+        """The variables that have several cells.  The first state decides that."""
+        parts = zip(self.instance.system.variables, self.layout.variables, strict=False)
+        return {variable for variable, part in parts if part.entries}
 
     def projection(self, variables: Collection[Symbol]) -> Projection:
         """The cells of these variables."""

@@ -85,7 +85,8 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
 
     def representative(key: int) -> int:
         charge(Operation.TRANSITION, len(group) + len(seen))
-        return orbits().representative(viewed(key) if computed else key)
+        visible_key = viewed(key) if computed else key & visible.mask
+        return orbits().representative(visible_key)
 
     return representative if len(group) > 1 else viewed
 

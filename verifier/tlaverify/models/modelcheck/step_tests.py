@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from functools import cache, partial
 from itertools import filterfalse, islice
 from math import inf
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts
@@ -26,6 +26,7 @@ from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.unfold import components
 
 StepTest: TypeAlias = Callable[[int, int], bool]
+BatchTest: TypeAlias = Callable[[Sequence[Any]], bool]
 StepFilter: TypeAlias = Callable[[int, Sequence[int]], Sequence[int]]
 
 _FEW_EDGES: Final = 3
@@ -169,7 +170,7 @@ class _GeneratedSteps:
         state = TrackedState(space.tracker, key)
         try:
             with instance.trying(_MAX_ITERATIONS):
-                code = self._code = self._code or compile_ground(instance, [self._action], action=True)[0]
+                code = self._code = self._code or compile_ground(space, [self._action], action=True)[0]
                 rows = [*islice(code.function(state, *code.arguments), _MAX_STEPS)]
             if len(rows) == _MAX_STEPS:
                 return None

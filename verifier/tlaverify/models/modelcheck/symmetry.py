@@ -3,7 +3,7 @@
 A *signature* is a hash of a value's image, which is computed from the signatures of the parts.  Variable by
 variable, only the permutations with the least signature stay.  All states of an orbit have the same images,
 so they keep the same ones.  Usually a single permutation is left.  The images that remain are compared
-exactly, so equal signatures of different values only cost time.
+exactly, so equal signatures of different values only cost time.  A sequence is compared item by item.
 
 Source: C. N. Ip and D. L. Dill, "Better verification through symmetry" (1996), section 5.
 """
@@ -15,7 +15,7 @@ from functools import partial
 from typing import Final, TypeAlias
 from zlib import crc32
 
-from tlaverify.models.evaluate.values import Function, Value, to_text
+from tlaverify.models.evaluate.values import ORDER, Function, Value, to_text
 from tlaverify.models.states.cells import Memo, StatePart
 
 Permutation: TypeAlias = "Mapping[Value, Value]"
@@ -38,33 +38,57 @@ class Orbits:
         self._permute: Final = [
             _permuting(permutation, _MAX_SIGNATURES // len(group)) for permutation in group
         ]
+        self._kept_by_item: Final = Memo[tuple[Value, _Candidates], _Candidates](
+            lambda given: self._keep_least_images(*given), _MAX_CACHED
+        )
+        # The search extends a history with the least model values first.  So if histories decide, most
+        # new states are their own representatives, and need no image.
+        histories_first = sorted(parts, key=lambda part: not _starts_empty(part))
         self._filters: Final = [
-            (part.field, Memo(partial(self._keep_least, part), _MAX_CACHED)) for part in parts
+            (part.field, Memo(partial(self._keep_least, part), _MAX_CACHED)) for part in histories_first
         ]
         self._images: Final = [
-            (part.field, Memo(partial(self._image_codes, part), _MAX_CACHED)) for part in parts
+            (part.field, Memo(partial(self._image_code, part), _MAX_CACHED)) for part in parts
         ]
 
     def representative(self, key: int) -> int:
-        """The key of an image that is the same for all states of the orbit."""
+        """The key of an image that is the same for all states of the orbit.  Other parts must be 0."""
         candidates = self._all
         for field, kept in self._filters:
             candidates = kept[key & field.mask, candidates]
             if len(candidates) == 1:
                 break
-        columns = [codes[key & field.mask, candidates] for field, codes in self._images]
-        return min(map(sum, zip(*columns, strict=True)))
+        if 0 in candidates:
+            return key
+        index = min(candidates)
+        return sum([codes[key & field.mask, index] for field, codes in self._images])
 
     def _keep_least(self, part: StatePart, given: tuple[int, _Candidates]) -> _Candidates:
-        code, candidates = given
-        signatures = self._sign(part.values[code])
-        least = min(map(signatures.__getitem__, candidates))
-        return self._shared[frozenset([index for index in candidates if signatures[index] == least])]
-
-    def _image_codes(self, part: StatePart, given: tuple[int, _Candidates]) -> list[int]:
+        """The candidates with one image of the part.  Only the set of all their images decides which."""
         code, candidates = given
         value = part.values[code]
-        return [part.codes[self._permute[index](value)] if index else code for index in sorted(candidates)]
+        if type(value) is tuple and not part.entries:
+            for item in value:
+                candidates = self._kept_by_item[item, candidates]
+                if len(candidates) == 1:
+                    break
+            return candidates
+        signatures = self._sign(value)
+        least = min(map(signatures.__getitem__, candidates))
+        tied = frozenset([index for index in candidates if signatures[index] == least])
+        return self._shared[tied] if len(tied) == 1 else self._keep_least_images(value, tied)
+
+    def _keep_least_images(self, value: Value, candidates: _Candidates) -> _Candidates:
+        by_image: dict[Value, list[int]] = {}
+        for index in candidates:
+            by_image.setdefault(self._permute[index](value), []).append(index)
+        if len(by_image) > 1:
+            candidates = frozenset(by_image[min(by_image, key=ORDER.key)])
+        return self._shared[candidates]
+
+    def _image_code(self, part: StatePart, given: tuple[int, int]) -> int:
+        code, index = given
+        return part.codes[self._permute[index](part.values[code])]
 
     def _sign(self, value: Value) -> Sequence[int]:
         """The signature under each permutation.  Unlike ``hash``, it is the same in every run."""
@@ -73,6 +97,10 @@ class Orbits:
         parts = value.items() if isinstance(value, Function) else value
         rows = zip(*map(self._signatures.__getitem__, parts), strict=True)
         return [*map(hash, rows if isinstance(value, tuple) else map(frozenset, rows))]
+
+
+def _starts_empty(part: StatePart) -> bool:
+    return not part.entries and part.values.get(0) == ()
 
 
 def _permuting(permutation: Permutation, room: int) -> Callable[[Value], Value]:

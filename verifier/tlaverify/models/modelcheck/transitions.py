@@ -278,7 +278,7 @@ class CachedTransitions:
         instance, action.trackable = self._space.instance, False
         try:
             parts = ground_actions(instance, instance.system.actions[action.number].closed)
-            codes = compile_ground(instance, parts, action=True)
+            codes = compile_ground(self._space, parts, action=True)
         except (NotExplored, RecursionError):
             return
         self._replace_cases(action, [[code] for code in codes])

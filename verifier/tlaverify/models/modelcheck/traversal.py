@@ -167,7 +167,7 @@ class Traversal:
         if self._waves is None:
             expected = Expectations(
                 invariants=[test.holds_in_all for test in self._checks.state_tests],
-                step_tests=[test.holds for test in self._checks.step_tests],
+                step_tests=[test.holds_in_all for test in self._checks.step_tests],
                 constraints=self._constraints,
                 action_constraints=self.action_constraints,
                 no_deadlock=DEADLOCK in self._checks.open,

@@ -76,7 +76,7 @@ class ValueLog:
 
     def close(self) -> None:
         """Number values locally again.  Keys from other processes mean nothing after this."""
-        self._layout.on_new = self._layout.add
+        self._layout.on_new = self._layout.add_new
         os.close(self._file)
 
     def catch_up(self) -> None:

@@ -10,7 +10,7 @@ The next waves are submitted before one is merged, so that the workers need not 
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import chain, filterfalse, islice
 from math import ceil
@@ -19,7 +19,7 @@ from typing import Any, Final, TypeAlias
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.step_tests import StepTest
+from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import WaveWorkers, WorkBatch
 from tlaverify.models.states.problems import NotExplored
@@ -43,13 +43,13 @@ _MAX_SUCCESSORS: Final = 200_000
 class Expectations:
     """What must hold in a wave.
 
-    invariants   each tests many states at once.
+    invariants   each tests many states at once; ``step_tests`` take pairs of states.
     no_deadlock  whether each state must have a successor.
     keep_edges   whether liveness is checked.
     """
 
-    invariants: Sequence[Callable[[Sequence[int]], bool]]
-    step_tests: Sequence[StepTest]
+    invariants: Sequence[BatchTest]
+    step_tests: Sequence[BatchTest]
     constraints: _Constraints
     action_constraints: _Constraints
     no_deadlock: bool
@@ -179,37 +179,39 @@ class Waves:
 
     def _expand(self, chunk: tuple[int, int, list[int]]) -> _Expansion:
         (wave, first, keys), expected, actions = chunk, self._expected, self._actions
-        steps_of, tested = self._space.transitions.steps, expected.step_tests or expected.action_constraints
+        steps_of, constrained = self._space.transitions.steps, expected.action_constraints
         if wave != self._position[0] or first <= self._position[1]:  # only earlier chunks may hide a state
             self._reported = {}
         self._position, origins, before = (wave, first), self._reported, len(self._reported)
         outside: list[int] = []
+        pairs: list[tuple[int, int]] = []
         taken, edges, origin = [0] * actions, [], first * actions
         note = origins.setdefault
         for key in keys:
             steps = steps_of(key)
-            if (not steps and expected.no_deadlock) or len(origins) - before > _MAX_SUCCESSORS:
+            if (not steps and expected.no_deadlock) or len(origins) - before + len(pairs) > _MAX_SUCCESSORS:
                 raise _Remarkable
             for action, change in steps:
                 taken[action] += 1
-                if change and not tested:
+                if change and not constrained:
                     note(key ^ change, origin + action)
-            if tested:
+            if expected.step_tests:
+                pairs += [(key, key ^ change) for _, change in steps]
+            if constrained:
                 steps = [step for step in steps if self._allows(key, key ^ step[1], outside)]
                 for action, change in steps:
                     note(key ^ change, origin + action)
             if expected.keep_edges:
                 edges.append((key, *{key ^ change: None for _, change in steps if change}))
             origin += actions
+        if not all(holds(pairs) for holds in expected.step_tests):
+            raise _Remarkable
         per_step = len(expected.step_tests) + (2 if expected.keep_edges else 1)
         charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
         new = len(origins) - before
         return last_items(origins, new), last_items(origins.values(), new), taken, edges, outside
 
     def _allows(self, key: int, after: int, outside: list[int]) -> bool:
-        for holds in self._expected.step_tests:
-            if not holds(key, after):
-                raise _Remarkable
         for name, holds in self._expected.action_constraints:
             if not holds(key, after):
                 self._require_known(name)

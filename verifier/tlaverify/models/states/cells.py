@@ -78,8 +78,20 @@ class StateCell(StatePart):
     def __init__(self, layout: StateLayout, name: str, domains: CellSet = 0) -> None:
         self.index, self.name = len(layout.cells), name
         self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
-        self.values, self.codes, self.entries = {}, Memo(lambda value: layout.on_new(self, value)), {}
+        self.values, self.codes, self.entries = {}, _Codes(layout, self), {}
         layout.cells.append(self)
+
+
+class _Codes(dict[Any, int]):
+    """The codes of a cell.  A new value gets one when it is looked up."""
+
+    __slots__ = ("_cell", "_layout")
+
+    def __init__(self, layout: StateLayout, cell: StateCell) -> None:
+        self._layout, self._cell = layout, cell
+
+    def __missing__(self, value: Value) -> int:
+        return self._layout.on_new(self._cell, value)
 
 
 class SplitFunction(StatePart):
@@ -131,7 +143,7 @@ class StateLayout:
         self.variables: list[StatePart] = []
         """Empty until the first state is encoded."""
         self.projections: Final = Memo(self._project)
-        self.on_new: Callable[[StateCell, Value], int] = self.add
+        self.on_new: Callable[[StateCell, Value], int] = self.add_new
         """Gives a new value its code.  Processes that share the layout must agree on the order."""
         self.stored = 0
         """The number of elements in all stored values, as a measure of the memory that they take."""
@@ -157,8 +169,10 @@ class StateLayout:
 
     def add(self, cell: StateCell, value: Any) -> int:
         """The code of a value; the next free one if the value is new."""
-        if value in cell.codes:
-            return cell.codes[value]
+        return cell.codes[value] if value in cell.codes else self.add_new(cell, value)
+
+    def add_new(self, cell: StateCell, value: Any) -> int:
+        """Like ``add``, for a value that has no code.  Each lookup would hash a long sequence again."""
         code, mask = 0, cell.field.mask
         if cell.values:  # count up within the bits of the mask
             code = (next(reversed(cell.values)) | ~mask) + 1 & mask or self._widen(cell)

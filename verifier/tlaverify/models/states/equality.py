@@ -12,7 +12,7 @@ from operator import and_, le, sub
 from typing import Any, Final
 
 from tlaverify.models.evaluate import compare
-from tlaverify.models.evaluate.kinds import ANY, common, kind_of
+from tlaverify.models.evaluate.kinds import ANY, KINDS, common, kind_of
 from tlaverify.models.evaluate.lazy import Powerset
 from tlaverify.models.evaluate.rules import STRICT
 from tlaverify.models.evaluate.values import (
@@ -93,7 +93,7 @@ def _member_in_tlc(x: Value, s: Value) -> bool:
     if type(s) is frozenset:
         if x in s:
             return True
-        if not s or type(x) is Model or ((kind := kind_of(s)) is not None and kind_of(x) is kind[1]):
+        if not s or type(x) is Model or ((kind := KINDS[s]) is not None and KINDS[x] is kind[1]):
             return False
     return member(x, s, True)
 
@@ -135,7 +135,9 @@ def _with_fast_path(
     def rule(a: Value, b: Value) -> Any:
         if type(a) is not frozenset or type(b) is not frozenset:
             return other_kinds(a, b)
-        kind, other = kind_of(a), kind_of(b)
+        if not a or not b:  # no elements are compared
+            return operator(a, b)
+        kind, other = KINDS[a], KINDS[b]
         alike = kind is not None and (kind is other or common(kind, other) is not None)
         return operator(a, b) if alike else other_kinds(a, b)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from math import isqrt
@@ -460,7 +460,7 @@ class Instance:
         return not self.reads_run(term) and not self._writer.facts.random(term)
 
     def tracked(
-        self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool
+        self, term: Term, params: Mapping[Symbol, frozenset[Value]], action: bool, split: Collection[Symbol]
     ) -> Callable[..., Any]:
         """Compile a formula, or the generator of an action, for the states of ``tracking.py``.
 
@@ -468,8 +468,10 @@ class Instance:
         ordinary code has a result.
 
         params  the free variables, with all values that they will get.
+        split   the variables whose entries are worth reading one by one.
         """
         w = self._tracking_writer
+        w.split = split
         bound = {p: element_of(values).named(w.fresh("p")) for p, values in params.items()}
 
         def write() -> Any:

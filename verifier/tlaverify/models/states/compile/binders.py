@@ -5,17 +5,31 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import takewhile
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh, instantiate
-from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.models.evaluate.lazy import INT, NAT
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
 from tlaverify.models.evaluate.values import LazySet
 from tlaverify.models.states.compile import tracked
+from tlaverify.models.states.compile.facts import function_of_range
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.quantified import range_of_numbers
+from tlaverify.models.states.compile.sieves import sift_domain
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import INFINITE, UNBOUNDED
 
@@ -32,13 +46,18 @@ _MAX_CACHED_SIZE: Final = 512
 
 @dataclass(frozen=True, slots=True)
 class Loop:
-    """``for names in items``."""
+    """``for names in items``.  With an ``entry``, the items are pairs of an argument and a value."""
 
     names: str
     items: str
+    entry: str = ""
+
+    @property
+    def targets(self) -> str:
+        return f"{self.names}, {self.entry}" if self.entry else self.names
 
     def __str__(self) -> str:
-        return f"for {self.names} in {self.items}"
+        return f"for {self.targets} in {self.items}"
 
 
 def loops(
@@ -64,6 +83,12 @@ def loops(
             if ranges is not None and w.is_infinite(bound.domain, here):
                 through = ranges("".join(f", {v.text}" for v in names.values()), bound.domain)
                 element = Var("", kind="int", of="integer")
+            elif sifted := sift_domain(w, term, here):
+                through, element = sifted, Var("")
+            elif function := _applied_function(w, bound, term.body, here):
+                out.append(loop := Loop(w.fresh("x"), f"entries({function})", w.fresh("x")))
+                names[bound.symbol] = Var(loop.names, entry=(function, loop.entry))
+                continue
             else:
                 through, element = items(w, bound.domain, here, ordered)
             names[bound.symbol] = element.named(w.fresh("x"))
@@ -91,6 +116,20 @@ def loops(
         out.append(Loop(f"({text},)" if several else text, through))
         open_ones -= set(own)
     return out, here.binding(names), body
+
+
+def _applied_function(w: TermCompiler, bound: Bound, body: Term, here: CodeScope) -> str | None:
+    r"""The source of f for ``x \in DOMAIN f``, if the body reads ``f[x]`` and f is there as a whole."""
+    if not is_builtin(bound.domain, "DOMAIN") or w.facts.constant(bound.domain):
+        return None
+    function = bound.domain.args[0]
+    if (
+        not tracked.is_path(function)
+        or tracked.read(w, function, here)
+        or w.is_applied_lazily(function, here)
+    ):
+        return None
+    return w.raw(function, here) if builtin("APPLY", function, ref(bound.symbol)) in subterms(body) else None
 
 
 def _partial_domains(w: TermCompiler, term: Bind, here: CodeScope) -> list[str]:
@@ -161,10 +200,35 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     word = "all" if term.binder is Binder.FORALL else "any"
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
-    text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
+    clauses = [*map(str, through)]
+    if not infinite and (hoisted := _hoist_conditions(w, term)):
+        conditions, body = hoisted
+        clauses[0] += f" if {w.truth(conditions, inner)}"
+    text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(clauses)})"
     if any(b.domain is not None and w.facts.infinite(b.domain) for b in term.bounds):
         text = _departing(w, INFINITE, text)
     return f"conclusive({text}, {word == 'any'})" if partly else text
+
+
+def _hoist_conditions(w: TermCompiler, term: Bind) -> tuple[Term, Term] | None:
+    r"""For ``\A i, j \in S : P(i) /\ Q => R``, return P(i) and ``Q => R``.  Likewise for ``\E``.
+
+    The variables must have one domain.  If that of j could be empty, P(i) would need no value.
+    """
+    first, *others = term.bounds
+    if not others or first.domain is None or any(bound.domain != first.domain for bound in others):
+        return None
+    premise, conclusion = term.body, None
+    if term.binder is Binder.FORALL:
+        if not is_builtin(term.body, "=>"):
+            return None
+        premise, conclusion = term.body.args
+    parts, later = [*conjuncts(premise)], {bound.symbol for bound in others}
+    early = [*takewhile(lambda part: later.isdisjoint(part.free), parts)]
+    if not early or w.facts.has_effects(term):
+        return None
+    rest = builtin("/\\", *parts[len(early) :])
+    return builtin("/\\", *early), rest if conclusion is None else builtin("=>", rest, conclusion)
 
 
 def _as_action(w: TermCompiler, term: Bind) -> Term | None:
@@ -194,6 +258,8 @@ def bind(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     if term.binder is Binder.MAP:
         if any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds):
             return _image(w, term, here)
+        if (function := function_of_range(term)) is not None and not w.is_applied_lazily(function, here):
+            return f"range_of({w.value(function, here)})"
         return f"frozenset({comprehension(w, term, here, w.value)})"
     if term.binder is Binder.FILTER:
         return _filter(w, term, here)
@@ -217,7 +283,7 @@ def _filter(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     assert domain is not None
     if w.may_be_raw(domain, here):
         exact = f", {_evaluator_thunk(w, term, here)}" if w.is_infinite(domain, here) else ""
-        return f"Selection({_subsets(w, term, here) or w.raw(domain, here)}, {_test(w, term, here)}{exact})"
+        return f"select({_subsets(w, term, here) or w.raw(domain, here)}, {_test(w, term, here)}{exact})"
     through, inner, body = loops(w, term, here)
     return f"frozenset([{through[0].names} {through[0]} if {w.truth(body, inner)}])"
 

@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_bui
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import cases, is_guard
 from tlaverify.models.states.compile.loop_caches import with_cache
+from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -90,6 +91,8 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if isinstance(term, Bind):
         if any(bound.domain is None or w.is_infinite(bound.domain, here) for bound in term.bounds):
             return w.truth(term, here)
+        if not has_branches(w, term.body) and (decided := decide_by_sieve(w, term, here, exhaustive=True)):
+            return decided
         through, inner, body = binders.loops(w, term, here)
         each = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
         text = f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"

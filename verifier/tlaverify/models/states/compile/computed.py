@@ -181,12 +181,22 @@ def _domain(f: Any) -> Value:
     raise Unlisted(f"{to_text(f)} is not a function")
 
 
+def _product_of(factors: tuple[Value, ...]) -> Value:
+    """A lazy set costs several microseconds, which an empty one can save."""
+    return _EMPTY if factors.count(_EMPTY) == len(factors) else Product(factors)
+
+
+def _select(base: Value, *arguments: Any) -> Value:
+    return base if base is _EMPTY else Selection(base, *arguments)
+
+
 def _interval(low: int, high: int) -> frozenset[Value]:
     if high - low > MAX_SET_SIZE:
         raise Unlisted(f"the set {low}..{high} is too large")
     return frozenset(range(low, high + 1))
 
 
+_EMPTY: Final[frozenset[Value]] = frozenset()
 _EXHAUSTED: Final = object()
 _MAX_PRODUCT_BITS: Final = 10_000
 
@@ -315,6 +325,21 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         """Iterate over ``DOMAIN f`` in order."""
         return range(1, len(f) + 1) if type(f) is tuple else each(_domain(f))
 
+    def entries(f: Any) -> Iterable[tuple[Value, Value]]:
+        """Like ``arguments``, with the value for each."""
+        if type(f) is tuple:
+            return enumerate(f, 1)
+        return zip(keys := each(_domain(f)), map(f.__getitem__, keys), strict=True)
+
+    latest_range: tuple[Any, frozenset[Value]] = ((), frozenset())
+
+    def range_of(f: Any) -> frozenset[Value]:
+        """The set of a function's values.  All guards of a state ask for that of the same history."""
+        nonlocal latest_range
+        if (known := latest_range)[0] is not f:
+            known = latest_range = f, frozenset(f if type(f) is tuple else [y for _, y in entries(f)])
+        return known[1]
+
     def is_argument(x: Value, f: Any) -> bool:
         if type(f) is Function and x in f:
             return True
@@ -351,7 +376,7 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "TRUE": TRUE,
         "FALSE": FALSE,
         "BOOLEANS": frozenset((TRUE, FALSE)),
-        "EMPTY": frozenset(),
+        "EMPTY": _EMPTY,
         "step": steps(None),
         "ATOMS": frozenset(RESERVED),
         "STRINGS": STRING,
@@ -375,6 +400,8 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "union": _union,
         "arguments": arguments,
         "is_argument": is_argument,
+        "entries": entries,
+        "range_of": range_of,
         "each": each,
         "items": each if like_tlc else items,  # the order decides whether a quantifier meets an error
         "choose": choose,
@@ -389,7 +416,8 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "RecordSet": RecordSet,
         "Sequences": Sequences,
         "BigUnion": BigUnion,
-        "Selection": Selection,
+        "select": _select,
+        "product_of": _product_of,
         "Image": ImageWithMembership,
         "SubsetsOfSize": SubsetsOfSize,
         "or_evaluator": or_evaluator,

@@ -9,7 +9,7 @@ a failure in the module.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from copy import copy
 from dataclasses import replace
 from itertools import count
@@ -36,7 +36,8 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.show import explicit
 from tlaverify.models.states.compile import binders, lets
-from tlaverify.models.states.compile.entries import has_lazy_entries, lazily
+from tlaverify.models.states.compile.branches import has_branches
+from tlaverify.models.states.compile.entries import has_lazy_entries, is_applied_lazily, lazily
 from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.models.states.compile.facts import TermProperties
 from tlaverify.models.states.compile.library import call_override
@@ -44,6 +45,7 @@ from tlaverify.models.states.compile.loop_caches import with_cache
 from tlaverify.models.states.compile.membership import Sets, kind_in
 from tlaverify.models.states.compile.memos import remembering
 from tlaverify.models.states.compile.operators import FORMULAS, value_of
+from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var, kind_name
@@ -84,7 +86,10 @@ class TermCompiler:
         self.measures: dict[Term, tuple[int, int, bool] | None] = {}  # filled by quantified.py
         self.sets = Sets(self.keep)
         self.tracked = False
+        self.split: Collection[Symbol] = ()
+        """For tracked code, the variables that have several cells."""
         self._numbers = count(1)
+        self._defined: dict[Any, tuple[str, Symbol | None]] = {}
         self._functions: dict[object, str] = {}
         self.generators: dict[object, str] = {}  # of actions that are defined by recursion
         self._once: dict[tuple[Term, bool], str | None] = {}
@@ -109,8 +114,21 @@ class TermCompiler:
 
     def define(self, name: str, text: str) -> Any:
         """Execute a definition, and return the object that it binds to ``name``."""
-        exec(self.source.compiled(self.sets.with_prologue(text)), self.names)
+        text = self.sets.with_prologue(text)
+        exec(self.source.compiled(text), self.names)
+        if text.startswith("def "):
+            self._defined[self.names[name]] = text, self.source.owner
         return self.names[name]
+
+    def rewrite_functions(self, old: str, new: str) -> None:
+        """Replace source by equivalent source in all functions.  Whoever holds one gets the new code."""
+        for function, (text, owner) in [*self._defined.items()]:
+            if old in text:
+                changed, scratch = text.replace(old, new), dict[str, Any]()
+                with self.source.inside(owner):
+                    exec(self.source.compiled(changed), scratch)
+                function.__code__ = scratch[function.__name__].__code__
+                self._defined[function] = changed, owner
 
     def refuse(self, term: Term, why: str = "its value cannot be computed") -> NotExplored:
         """The error to raise for a term."""
@@ -154,6 +172,8 @@ class TermCompiler:
 
     def _truth(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Bind):
+            if decided := decide_by_sieve(self, term, here):
+                return decided
             text = with_cache(self, term, here, binders.quantifier(self, term, here))
             return self.with_fallback(term, here, text) if self.needs_infinite_search(term, here) else text
         if isinstance(term, Let):
@@ -197,6 +217,8 @@ class TermCompiler:
         if isinstance(term, Num | Str):
             return self.keep(term.value)
         if isinstance(term, Bind):
+            if decided := decide_by_sieve(self, term, here):
+                return decided
             text = with_cache(self, term, here, binders.bind(self, term, here))
             asks = term.binder is Binder.CHOOSE and self.needs_infinite_search(term, here)
             return self.with_fallback(term, here, text, truth=False) if asks else text
@@ -277,6 +299,9 @@ class TermCompiler:
             return False
         outer = [here.bound[symbol] for symbol in term.free]
         return not any(var.raw or var.params or (var.delayed and not var.harmless) for var in outer)
+
+    def has_branches(self, formula: Term) -> bool:
+        return has_branches(self, formula)
 
     def constant(self, term: Term) -> Any:
         """The value of a term that reads no variable; None where it cannot be computed."""
@@ -391,6 +416,9 @@ class TermCompiler:
         """Like ``raw``, but a function computes its entries on demand, also the nested ones."""
         return lazily(self, term, here)
 
+    def is_applied_lazily(self, function: Term, here: CodeScope) -> bool:
+        return is_applied_lazily(self, function, here)
+
     def delayed_function(self, term: Term, here: CodeScope) -> str | None:
         """The source of a ``DelayedFunction`` for the term; None if it has no entries to compute."""
         if not has_lazy_entries(self, term, here):
@@ -400,7 +428,7 @@ class TermCompiler:
     def _argument(self, term: Term, here: CodeScope, needed: bool) -> tuple[str, Var]:
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
             var = here.bound[term.op]
-            return var.text, replace(var, text="", let=None)
+            return var.text, replace(var.named(""), let=None)
         if (delayed := self.delayed_function(term, here)) is not None:
             return delayed, Var("", delayed=True, entries=True)
         text = self.value(term, here)

@@ -25,8 +25,10 @@ from tlaverify.kernel.term import (
     Str,
     Symbol,
     Term,
+    builtin,
     is_builtin,
     is_builtin_of,
+    ref,
 )
 from tlaverify.language.semantics.readings import is_project_copy
 from tlaverify.models.evaluate.recursive_functions import recursive_constructor
@@ -71,6 +73,19 @@ NOTHING: Final = Reads()
 def is_constructor(term: Term) -> TypeGuard[Bind]:
     r"""Whether the term has the form ``[x \in S |-> e]``."""
     return isinstance(term, Bind) and term.binder is Binder.FUNCTION
+
+
+def function_of_range(term: Term) -> Term | None:
+    r"""The function f if the term is ``{f[x] : x \in DOMAIN f}`` for a variable f."""
+    if not isinstance(term, Bind) or term.binder is not Binder.MAP or len(term.bounds) > 1:
+        return None
+    x, domain = ref(term.bounds[0].symbol), term.bounds[0].domain
+    if not is_builtin(domain, "DOMAIN") or (function := domain.args[0]) == x:
+        return None
+    is_variable = isinstance(function, Apply) and function.op.kind in (Kind.BOUND, Kind.VARIABLE)
+    if not is_variable or any(children(function)) or term.body != builtin("APPLY", function, x):
+        return None
+    return function
 
 
 class TermProperties:
@@ -223,7 +238,7 @@ class TermProperties:
         """Whether the term runs through a set or sequence that is not constant."""
 
         def loops(part: Term) -> bool:
-            if isinstance(part, Bind):
+            if isinstance(part, Bind) and function_of_range(part) is None:
                 return any(b.domain is not None and not self.constant(b.domain) for b in part.bounds)
             return isinstance(part, Lambda)
 

@@ -5,7 +5,7 @@ inside that action reads less, and meets the same values again and again:
 
     \E m \in inbox[p] : m.term > t        cache3(lambda: (S[2][p], t), lambda: any(...))
 
-A cache that misses too often turns itself off.
+A cache that misses too often is taken out of the code.
 """
 
 from __future__ import annotations
@@ -26,30 +26,38 @@ _MISSES_PER_REVIEW: Final = 2_000
 _MIN_HITS_PER_MISS: Final = 0.5
 """A lookup costs about a third of a short loop."""
 _MAX_RESULTS: Final = 16_000
-_ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
+ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
 
 
 def with_cache(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
     """Wrap the source of a term in a cache, if the term has a loop over a set that varies."""
     if not w.like_tlc or not w.facts.has_varying_loop(term) or w.facts.constant(term):
         return text
-    if (
-        w.facts.reads(term).after
-        or w.facts.has_effects(term)
-        or w.needs_infinite_search(term, here)
-        or w.may_be_raw(term, here)
-    ):
+    if w.may_be_raw(term, here):
+        return text
+    return cache_by_inputs(w, term, here, text)
+
+
+def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
+    """Wrap source that reads no more than the term in a cache, if that is possible."""
+    if w.facts.reads(term).after or w.facts.has_effects(term) or w.needs_infinite_search(term, here):
         return text
     outer = [here.bound[symbol] for symbol in term.free]
     if any(var.params or (var.delayed and not var.harmless) for var in outer):
         return text
     inputs = _Inputs(w, term)
-    if inputs.is_coarse and w.tracked:  # the cache by cells would record whole variables
+    if inputs.is_coarse:  # the cache by cells would record whole variables
         return text
     name = w.fresh("cache")
-    w.names[name] = _new_cache(w.names, name)
     key = ", ".join(w.value(part, here) for part in inputs.found)
-    return f"{name}(lambda: ({key}), lambda: {text})"
+    opening = f"{name}(lambda: ({key}), lambda: "
+
+    def turn_off() -> None:
+        w.names[name] = lambda _, compute: compute()  # for the code that is running now
+        w.rewrite_functions(opening, "(")
+
+    w.names[name] = _new_cache(turn_off)
+    return f"{opening}{text})"
 
 
 class _Inputs:
@@ -60,7 +68,7 @@ class _Inputs:
 
     def __init__(self, w: TermCompiler, term: Term) -> None:
         self._facts = w.facts
-        self._variables = w.variables
+        self._variables, self._split = w.variables, w.split
         self._seen: set[tuple[Term, frozenset[Symbol]]] = set()
         self.found: dict[Term, None] = {}
         self.is_coarse = False
@@ -76,11 +84,11 @@ class _Inputs:
             return
         definition = self._facts.definition(term)
         is_opaque = definition is not None and (definition.recursive or not self._facts.by_value(definition))
-        if is_opaque or is_builtin_of(term, _ON_STEPS) or not outer.isdisjoint(bound_by(term)):
+        if is_opaque or is_builtin_of(term, ON_STEPS) or not outer.isdisjoint(bound_by(term)):
             self._add_whole(term, outer)
             return
-        if is_builtin_of(term, ("APPLY", "DOMAIN")) and self._facts.reads(term.args[0]).now:
-            self.is_coarse = True
+        if is_builtin_of(term, ("APPLY", "DOMAIN")):
+            self.is_coarse |= not self._facts.reads(term.args[0]).now.isdisjoint(self._split)
         if definition is not None:
             self._visit(definition.body, frozenset())
         for part in children(term):
@@ -88,7 +96,7 @@ class _Inputs:
 
     def _add_whole(self, term: Term, outer: frozenset[Symbol]) -> None:
         reads = self._facts.reads(term)
-        self.is_coarse |= bool(reads.now)
+        self.is_coarse |= not reads.now.isdisjoint(self._split)
         self.found.update((ref(v), None) for v in self._variables if v in reads.now)
         self.found.update((ref(s), None) for s in sorted(outer, key=lambda s: s.name))
 
@@ -100,12 +108,9 @@ class _Inputs:
         return isinstance(term, Apply) and not term.args and term.op.kind in (Kind.VARIABLE, Kind.BOUND)
 
 
-def _new_cache(names: dict[str, Any], name: str) -> Callable[..., Any]:
+def _new_cache(turn_off: Callable[[], None]) -> Callable[..., Any]:
     results: dict[object, Any] = {}
     hits = misses = 0
-
-    def turn_off() -> None:
-        names[name] = lambda _, compute: compute()
 
     def look_up(inputs: Callable[[], object], compute: Callable[[], Any]) -> Any:
         nonlocal hits, misses

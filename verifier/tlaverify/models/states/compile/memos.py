@@ -37,7 +37,7 @@ def remembering(
         return plain
     if w.tracked:
         return _once_per_state(plain)
-    return _by_values(plain, itemgetter(*(i for i, v in enumerate(w.variables) if v in reads.now)))
+    return _by_values(plain, [i for i, v in enumerate(w.variables) if v in reads.now])
 
 
 def _once_per_state(function: Callable[[Any], Any]) -> Callable[[Any], Any]:
@@ -51,16 +51,20 @@ def _once_per_state(function: Callable[[Any], Any]) -> Callable[[Any], Any]:
     return call
 
 
-def _by_values(function: Callable[[Any], Any], values_of: Callable[[Any], object]) -> Callable[[Any], Any]:
+def _by_values(function: Callable[[Any], Any], read: Sequence[int]) -> Callable[[Any], Any]:
     known: dict[object, Any] = {}
+    values_of, is_single = itemgetter(*read), len(read) == 1
 
     def call(state: Any) -> Any:
-        found = known.get(values := values_of(state))
-        if found is None:
+        values = values_of(state)
+        # A stored sequence is one object, and hashing it would visit all its items.
+        key = (None, id(values)) if is_single and type(values) is tuple else values
+        entry = known.get(key)
+        if entry is None:
             if len(known) >= _MEMO_SIZE:
                 known.clear()
-            found = known[values] = function(state)
-        return found
+            entry = known[key] = function(state), values  # this keeps the id valid
+        return entry[0]
 
     return call
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tlaverify.kernel.term import (
@@ -19,7 +20,8 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.models.evaluate.rules import STRICT
-from tlaverify.models.evaluate.values import LazySet
+from tlaverify.models.evaluate.values import LazySet, Value, function
+from tlaverify.models.states.cells import Memo
 from tlaverify.models.states.compile import tracked
 from tlaverify.models.states.compile.binders import comprehension
 from tlaverify.models.states.compile.cases import cases
@@ -37,6 +39,10 @@ _MAX_DUPLICATED_CHARS: Final = 40
 
 _CALL: Final = re.compile(r"\b(?:[dkv]|cache)\d+\([^)]")
 """A call of a definition or an override."""
+
+_MAX_RECORD_TYPES: Final = 64
+_MAX_RECORDS: Final = 2048
+"""So many records of one type take about a megabyte."""
 
 Args: TypeAlias = tuple[Term, ...]
 Rule: TypeAlias = "Callable[[TermCompiler, Args, CodeScope], str]"
@@ -247,13 +253,26 @@ def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if is_applied_lazily(w, f, here):
         return f"whole(apply({w.lazily(f, here)}, {w.value(x, here)}))"
     function, argument = w.raw(f, here), w.value(x, here)
+    if (
+        isinstance(x, Apply)
+        and x.op in here.bound
+        and (entry := here.bound[x.op].entry)
+        and entry[0] == function
+    ):
+        return entry[1]
     plain = w.kind(x, here) not in ("", "int") and w.kind(f, here) not in SIMPLE
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"
 
 
 def _record(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    pairs = (f"({w.value(f, here)}, {w.value(v, here)})" for f, v in zip(args[::2], args[1::2], strict=True))
-    return f"Function(({', '.join(pairs)},))"
+    """Equal records are mostly one object then, whose hash is known and whose comparison is immediate."""
+    fields = tuple(field.value for field in args[::2] if isinstance(field, Str))
+    return f"{w.keep(_records_with(fields))}[{''.join(f'{w.value(v, here)}, ' for v in args[1::2])}]"
+
+
+@lru_cache(_MAX_RECORD_TYPES)
+def _records_with(fields: tuple[str, ...]) -> Memo[tuple[Value, ...], Value]:
+    return Memo(lambda values: function(zip(fields, values, strict=True)), _MAX_RECORDS)
 
 
 def _records(w: TermCompiler, args: Args, here: CodeScope) -> str:
@@ -309,7 +328,7 @@ VALUES: Final[dict[str, Rule]] = {
     "SUBSET": _raw("Powerset({0})"),
     "UNION": _union,
     "{}": lambda w, a, h: _all("frozenset((", "))")(w, a, h) if a else "EMPTY",
-    "\\X": lambda w, a, h: f"Product(({''.join(f'{w.raw(s, h)}, ' for s in a)}))",
+    "\\X": lambda w, a, h: f"product_of(({''.join(f'{w.raw(s, h)}, ' for s in a)}))",
     "APPLY": _application,
     "DOMAIN": lambda w, a, h: f"domain({tracked.for_domain(w, a[0], h)})",
     "[->]": _raw("FunctionSet({0}, {1})"),

@@ -9,17 +9,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import islice, takewhile
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.kernel.binders import fresh_like, instantiate, open_first
-from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.binders import fresh_like, instantiate, map_body, open_first
+from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import FALSE, TRUE
 from tlaverify.models.states.compile import binders, lets, tracked
 from tlaverify.models.states.compile.branches import has_branches, in_all_branches
 from tlaverify.models.states.compile.facts import is_constructor
+from tlaverify.models.states.compile.loop_caches import cache_by_inputs
 from tlaverify.models.states.compile.membership import element_of
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var
 from tlaverify.models.states.problems import LEVEL_DOMAIN, REORDERED, NotExplored
@@ -379,7 +380,10 @@ class _Writer:
                 if reads_level and not facts.reads(domain).now:
                     self.w.departures[LEVEL_DOMAIN] = None
             through, here, body = binders.loops(self.w, term, self._here(item, state), True)
-            for loop in _without_repetitions(term, through):
+            through, body = self._select_first(item, state, through, here, body)
+            # ``ground_actions`` splits a constant domain, and must get the same steps.
+            is_varying = any(b.domain and self.w.facts.reads(b.domain).now for b in term.bounds)
+            for loop in _without_repetitions(term, body if is_varying else term.body, through):
                 self.line(depth, f"{loop}:", term)
                 depth += 1
                 self.line(depth, "step()")
@@ -396,6 +400,29 @@ class _Writer:
             return True
         return False
 
+    def _select_first(
+        self, item: _Item, state: StateView, loops: list[binders.Loop], inner: CodeScope, body: Term
+    ) -> tuple[list[binders.Loop], Term]:
+        r"""For ``\E x \in SUBSET S : P /\ A``, cache the list of the x that satisfy the guard P.
+
+        Such a set is large, and P reads less than A.  Returns the new loops, and what is left of the body.
+        """
+        w, term, here = self.w, item.term, self._here(item, state)
+        assert isinstance(term, Bind)
+        domain = term.bounds[0].domain
+        if not w.like_tlc or not self.whole or self.initial or len(term.bounds) > 1 or domain is None:
+            return loops, body
+        if not w.facts.lazy(domain) or w.is_infinite(domain, here) or w.facts.has_effects(term):
+            return loops, body
+        parts = [*conjuncts(body)]
+        guards = [*takewhile(lambda part: not w.facts.reads(part).after, parts)]
+        if not guards:
+            return loops, body
+        test = in_all_branches(w, builtin("/\\", *guards), inner)
+        selection = map_body(term, lambda own: builtin("/\\", *[*conjuncts(own)][: len(guards)]))
+        listed = cache_by_inputs(w, selection, here, f"[{loops[0].names} {loops[0]} if step() or {test}]")
+        return [replace(loops[0], items=listed)], builtin("/\\", *parts[len(guards) :])
+
     def _for_all(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         r"""Translate an assigning ``\A x \in S : A`` for a set that depends on the state.
 
@@ -410,7 +437,7 @@ class _Writer:
         if any(d is None or self._missing(d, state) or self.w.facts.infinite(d) for d in domains):
             return False
         through, inner, body = binders.loops(self.w, term, here, True)
-        row = "".join(f"{loop.names}, " for loop in through)
+        row = "".join(f"{loop.targets}, " for loop in through)
         rows, index = self.w.fresh("x"), self.w.fresh("x")
         self.line(depth, f"{rows} = [({row}) {' '.join(map(str, through))}]", term)
         afterwards, outer = self._then, self.lines
@@ -550,7 +577,7 @@ class _Writer:
         return True
 
 
-def _without_repetitions(term: Bind, loops: list[binders.Loop]) -> list[binders.Loop]:
+def _without_repetitions(term: Bind, body: Term, loops: list[binders.Loop]) -> list[binders.Loop]:
     r"""Let each variable that the body ignores take only its first value.
 
     In ``\E p \in S, q \in T : A(p) \/ B(p, q)``, the action A would otherwise repeat its steps for each q.
@@ -558,6 +585,6 @@ def _without_repetitions(term: Bind, loops: list[binders.Loop]) -> list[binders.
     if any(bound.domain is None for bound in term.bounds):  # then loops and variables do not correspond
         return loops
     return [
-        loop if bound.symbol in term.body.free else replace(loop, items=f"islice({loop.items}, 1)")
+        loop if bound.symbol in body.free else replace(loop, items=f"islice({loop.items}, 1)")
         for bound, loop in zip(term.bounds, loops, strict=True)
     ]

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeAlias
 
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.compile.updates import new_entry
 from tlaverify.models.states.compile.views import CodeScope
 
@@ -35,6 +35,14 @@ def _path(term: Term) -> tuple[Symbol, bool, tuple[Term, ...]] | None:
     return None
 
 
+def is_path(term: Term) -> bool:
+    """Whether the term is like ``f[p].log``, for any kind of variable f."""
+    if is_builtin(term, "APPLY"):
+        return all(map(is_path, term.args))
+    is_variable = isinstance(term, Apply) and term.op.kind in (Kind.VARIABLE, Kind.BOUND) and not term.args
+    return is_variable or isinstance(term, Num | Str)
+
+
 def _path_text(w: TermCompiler, variable: Symbol, arguments: tuple[Term, ...], here: CodeScope) -> str:
     return f"({', '.join([str(w.variables.index(variable)), *(w.value(a, here) for a in arguments)])})"
 
@@ -42,7 +50,7 @@ def _path_text(w: TermCompiler, variable: Symbol, arguments: tuple[Term, ...], h
 def is_alias(w: TermCompiler, term: Term) -> bool:
     """Whether the term only names a part of the state, so that its uses may read less than all of it."""
     path = _path(term) if w.tracked else None
-    return path is not None and all(map(w.facts.total, path[2]))
+    return path is not None and path[0] in w.split and all(map(w.facts.total, path[2]))
 
 
 def read(w: TermCompiler, term: Term, here: CodeScope, only_domain: bool = False) -> str | None:
@@ -51,7 +59,7 @@ def read(w: TermCompiler, term: Term, here: CodeScope, only_domain: bool = False
         return None
     variable, primed, arguments = path
     state = here.after if primed else here.now
-    if state is None or not state.codes.get(variable):
+    if state is None or not state.codes.get(variable) or variable not in w.split:
         return None
     text = _path_text(w, variable, arguments, here)
     if variable in state.assigned:

@@ -35,6 +35,7 @@ class Var:
     length  the number of components, if its value is known to be a tuple with that many; else 0.
     params  for an operator: for each parameter, whether its argument is passed as a ``Delayed``.
     let     for a symbol defined by LET: the definition, and the variables in whose scope it stands.
+    entry   in a loop over ``DOMAIN f``: the source of f, and the Python variable for its value at this one.
     """
 
     text: str
@@ -48,9 +49,10 @@ class Var:
     length: int = 0
     params: tuple[bool, ...] = ()
     let: tuple[LetDef, Mapping[Symbol, Var]] | None = field(default=None, compare=False, repr=False)
+    entry: tuple[str, str] | None = None
 
     def named(self, text: str) -> Var:
-        return replace(self, text=text)
+        return replace(self, text=text, entry=None)
 
     @property
     def code(self) -> str:
