@@ -32,7 +32,7 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
 
 
 def _describe_progress(outcome: Inconclusive) -> Iterator[str]:
-    """What is proved, and the values that distinguish the counterexample to induction from the known states."""
+    """What is proved, and the values that distinguish the counterexample from the known states."""
     if outcome.proved:
         yield "  " + shorten(
             f"proved so far: {', '.join(lemma.name for lemma in outcome.proved)}", _MAX_WIDTH
@@ -73,7 +73,8 @@ def _reason(name: str, attempt: ProofAttempt) -> str:
         checked = outcome.checked
     if checked is not None and checked.unproved:
         first = shorten(checked.statement(checked.unproved[0]) or checked.unproved[0].step, _MAX_WIDTH)
-        return f"{len(checked.unproved)} of {len(checked.results)} obligations of its proof are open, such as {first}"
+        share = f"{len(checked.unproved)} of {len(checked.results)}"
+        return f"{share} obligations of its proof are open, such as {first}"
     return "no proof was found"
 
 

@@ -80,7 +80,7 @@ _SEARCH_WEIGHT: Final = 4
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
-"""If more states can decide the result, the exploration goes on until the run has taken this many nominal seconds."""
+"""If more states can decide the result, the run goes on for up to this many nominal seconds."""
 _NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
 _PATIENCE: Final = 20.0

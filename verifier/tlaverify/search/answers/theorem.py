@@ -64,7 +64,9 @@ def prove_property(
         )
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:
-            search = partial(invariants.attempt, check.name, check.formula, budget, lambda: False, on_status)
+            search = partial(
+                invariants.attempt, check.name, check.formula, budget, lambda: False, progress=on_status
+            )
             attempt = _run_within_budget(search, budget)
         else:
             attempt = PropertySearch(

@@ -82,7 +82,7 @@ def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
 
 
 def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
-    """A cell begins with these facts if its conjuncts use such operators.  But the action may need them, too."""
+    """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
     facts, system = cell.plan.facts, cell.builder.problem.system
     if OPERATORS in facts:
         yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))

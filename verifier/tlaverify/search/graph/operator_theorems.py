@@ -24,7 +24,7 @@ _WALK_SHARE: Final = 0.1
 _EFFORTS: Final = (FIRST_PASSES, Effort("", 0.1, ("untyped",)))
 """The steps are small, so more effort would only prolong the failures."""
 _MAX_WASTE: Final = 1.5
-"""After so many nominal seconds for wrong guesses, the operators of a system are probably beyond these facts."""
+"""After so many nominal seconds for wrong guesses, the other uses are probably beyond these facts."""
 
 
 class OperatorTheorems:

@@ -57,6 +57,6 @@ class SizeFacts:
 
 @lru_cache(512)  # each proposal asks for the same actions and assumptions
 def mentions_sizes(term: Term, system: TransitionSystem) -> bool:
-    """Whether the term mentions cardinalities, finiteness or an operator whose facts may need a finite set."""
+    """Whether the term mentions cardinalities, finiteness or an operator whose facts may need it."""
     names = {symbol.name for symbol in symbols_in(term, system.definitions)}
     return not names.isdisjoint(("Cardinality", "IsFiniteSet")) or bool(find_uses(term, system))

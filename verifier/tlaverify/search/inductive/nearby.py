@@ -1,4 +1,4 @@
-"""Find a counterexample to induction near a reachable state.  Its values may be too large for a solver's scopes."""
+"""Find a counterexample to induction near a reachable state.  It may exceed a solver's scopes."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class NearbySearch:
     def find(
         self, step: Obligation, invariant: Sequence[Term], target: Term, action: int
     ) -> Counterexample | None:
-        """A counterexample to ``step``, the claim that the action preserves the target under the invariant."""
+        """A counterexample to ``step``, the claim that the action preserves the target."""
         if (splicer := self._splicer) is None:
             return None
         splicer.splice(invariant, splicer.causes(target, [action]), 2 * TRIES)

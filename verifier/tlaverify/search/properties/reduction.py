@@ -259,7 +259,7 @@ class Reducer:
         closed = [tuple(for_all(part.bounds, p) for p in premises) for premises in (states, steps)]
         return Reduced(part, closed[0], closed[1], ranking=ranking)
 
-    def _find_end_of_chain(self, part: PropertyPart, ranking: Ranking, start: Sequence[Term]) -> list[Term]:
+    def _find_end_of_chain(self, part: PropertyPart, ranking: Ranking, start: list[Term]) -> list[Term]:
         """If processes wait for each other: that the least, or the greatest, pending one can take a step.
 
         This only names a witness for "some process can".  A solver cannot find it, as that takes induction.

@@ -44,7 +44,7 @@ _MAX_TYPES: Final = 2
 def guess_fold_facts(
     writer: FactWriter, fold: FoldCall, holds: Callable[[Term], bool]
 ) -> Iterator[OperatorFacts]:
-    """Ever weaker facts.  ``holds`` tests a formula in reachable states, for all values of the site's scope."""
+    """Ever weaker facts.  ``holds`` tests a formula in reachable states, for all values of the scope."""
     system, types = writer.problem.system, writer.problem.typing.types
     own = [types[v] for v in variables_in(fold.call, system.definitions) if v in types]
     sets = [

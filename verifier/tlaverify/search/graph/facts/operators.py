@@ -130,18 +130,24 @@ def _guess_choice_facts(
 def _list_bounds(
     writer: FactWriter, choice: Choice, measure: Lambda, least: bool
 ) -> Iterator[tuple[list[Term], Term, Term]]:
-    """Reasons why the extremum of the set T exists, each after its hypotheses and the value of its limit n."""
+    """Reasons why the extremum of the set T exists, each after its hypotheses and its limit n."""
     candidates, element = writer.refer("T"), fresh("e")
     each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
     types, system = writer.list_hypotheses([choice.site.term]), writer.problem.system
     is_finite, has_finite_sets = Apply(IS_FINITE, (candidates,)), cardinality_of(system) is not None
+    is_filtered = not least and choice.list_limits(system.definitions, ())
+    limits = [
+        (types, upper, forall(each, builtin("<=", number, writer.refer("n"))))
+        for upper in choice.list_limits(system.definitions, types)
+    ]
+    if is_filtered:
+        yield limits.pop(0)
     if has_finite_sets:
         yield writer.list_hypotheses([choice.site.term], finite=True), Num(0), is_finite
     if least:
         yield types, Num(0), forall(each, builtin("\\in", number, builtin("Nat")))
     else:
-        for upper in choice.list_limits(system.definitions, types):
-            yield types, upper, forall(each, builtin("<=", number, writer.refer("n")))
+        yield from limits
     if has_finite_sets:
         yield [*types, Apply(IS_FINITE, (choice.source,))], Num(0), is_finite
 

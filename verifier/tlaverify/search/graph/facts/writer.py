@@ -12,9 +12,10 @@ from functools import cache
 from importlib.resources import files
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.template import template_units
+from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
@@ -31,8 +32,6 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.graph.cells import join_steps
-from tlaverify.search.graph.graph import print_formula
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.sites import Site
 
@@ -107,7 +106,7 @@ class FactWriter:
         return text if is_closed else f"({text})"
 
     def list_definitions(self, terms: Iterable[Term], folded: Symbol | None = None) -> list[str]:
-        """The definitions under the terms, except the folded one and those for which the solvers have axioms."""
+        """The definitions under the terms, except the folded one and those that have axioms."""
         every = self.problem.system.definitions.items()
         usable = {s: d for s, d in every if s != folded and s.scope not in ("FiniteSets", "Sequences")}
         used = (symbol for term in terms for symbol in symbols_in(term, usable) if symbol in usable)
@@ -139,10 +138,10 @@ class FactWriter:
     ) -> OperatorFacts:
         """State that ``given`` implies ``claim``, in this state and in the next.
 
-        rules  for names of instances in the text, their library modules.  EXTENDS could clash with user's names.
+        rules  for names of instances in the text, their library modules.  EXTENDS could cause clashes.
         in_step  an instance of the claim for a term of the next state.
         """
-        names, system = self.names, self.problem.system
+        names = self.names
         statement = self.site.close(builtin("=>", conjunction(given), claim) if given else claim)
         helpers = (names["Facts"], *self.list_definitions([statement], folded))
         declared = (
@@ -159,13 +158,15 @@ class FactWriter:
         units = [
             ModuleUnit("", names[n], f"INSTANCE {module}", instance_of=module) for n, module in rules.items()
         ]
-        units.append(ModuleUnit("", names["Facts"], print_formula(statement, system)))
+        units.append(ModuleUnit("", names["Facts"], show(statement, WIDTH - 4, names=self._scope_names)))
         units += template_units(read_template(template), names | texts)
         if units[-1].name != names["Change"]:
             both = f"{names['Facts']} /\\ {names['Facts']}'"
             proof: Draft = ByProof((names["Value"], "PTL"))
             if in_step is not None:
-                proof = join_steps([DraftStep("1", both, proof)], [names["Facts"]])
+                proof = StepsProof(
+                    (DraftStep("1", both, proof), DraftStep("", "QED", ByProof(("<1>1",), (names["Facts"],))))
+                )
                 instance = self.site.close(builtin("=>", conjunction(given), in_step) if given else in_step)
                 both += f" /\\ {self.print(instance)}"
             units.append(ModuleUnit("THEOREM", names["Change"], both, proof))

@@ -34,7 +34,7 @@ _MAX_LIMITS: Final = 2
 
 
 def choose_extremum(candidates: Term, measure: Lambda, least: bool) -> Bind:
-    """The element with the least or greatest measure, in the spelling for which the encoder knows a witness."""
+    """The element with the least or greatest measure, spelled so that the encoder knows a witness."""
     best, other = fresh("best"), fresh("other")
     lower, upper = (best, other) if least else (other, best)
     order = builtin("<=", beta(measure, (ref(lower),)), beta(measure, (ref(upper),)))

@@ -74,7 +74,7 @@ class FoldCall:
     """A call of an operator that folds one of its arguments.
 
     position     the index of that argument.
-    accumulator  the index of the argument that holds the value so far, if there is one.  ``base`` is then VALUE.
+    accumulator  the index of the argument that holds the value so far, if any.  ``base`` is then VALUE.
     from_last    whether the recursion removes the last element of a sequence.
     """
 

@@ -1,4 +1,4 @@
-"""The stage before the learners: equations, bounds and other conjectures go straight to the prover (ADR 081)."""
+"""Equations, bounds and other conjectures go straight to the prover, before any learner (ADR 081)."""
 
 from __future__ import annotations
 
@@ -104,7 +104,7 @@ def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
     paths = (path for root in roots for path in root.descendants() if path.values)
     return [
-        p.closed(Apply(IS_FINITE, (p.term,)))
+        p.quantify(Apply(IS_FINITE, (p.term,)))
         for p in paths
         if all(isinstance(v, frozenset) for _, v in p.values)
     ]

@@ -84,4 +84,5 @@ def _describe_failed_cell(run: InferenceRun) -> str:
     if not names:
         return "it is not known to hold in the initial states"
     more = " and others" if len(names) > _MAX_SUSPECTS else ""
-    return f"no counterexample to induction was found, but it is unproved for {', '.join(names[:_MAX_SUSPECTS])}{more}"
+    suspects = ", ".join(names[:_MAX_SUSPECTS]) + more
+    return f"no counterexample to induction was found, but it is unproved for {suspects}"
