@@ -14,6 +14,7 @@ from tlaverify.search.graph.cells import INIT, CellKey
 from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS, OTHER_FACTS
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.infer.problem.counting import counted_sets, counts_state
+from tlaverify.search.infer.problem.folds import FoldCall
 
 
 class SizeFacts:
@@ -26,7 +27,9 @@ class SizeFacts:
         self._system: Final = system
         definitions = system.definitions
         self._counting: Final = {name for name, f in formulas.items() if counts_state(f, definitions)}
-        self._with_operators: Final = {name for name, f in formulas.items() if find_uses(f, system)}
+        self._with_operators: Final = {
+            name for name, f in formulas.items() if _needs_operator_facts(f, system)
+        }
         equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
         self._assumes_two: Final = any(Num(2) in t.args and mentions_sizes(t, system) for t in equations)
         sizes = (formula for formula in system.assumed if any(counted_sets(formula, definitions)))
@@ -53,6 +56,11 @@ class SizeFacts:
     def list_others(self) -> tuple[tuple[str, ...], ...]:
         """The groups of facts that a failed cell tries in turn."""
         return OTHER_FACTS if self.matter else ()
+
+
+def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
+    """The encoder knows the usual choices without bound variables."""
+    return any(site.scope or isinstance(use, FoldCall) for site, use in find_uses(formula, system).items())
 
 
 @lru_cache(512)  # each proposal asks for the same actions and assumptions

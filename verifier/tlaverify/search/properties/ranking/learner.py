@@ -302,6 +302,11 @@ class RankingLearner:
                 rank: Term = Num(top)
                 for level in reversed(range(top)):
                     own = [v for v in later if height[cycles[v]] == level]
+                    if (
+                        bounds and not level
+                    ):  # a larger instance may reach further final values in these steps
+                        anywhere = self._successors(table, label, values, table.every)
+                        own += (v for v in anywhere if anywhere[v] == {v} and v not in later)
                     rank = builtin("IF", _among(label, own), Num(level), rank)
                 yield Measure(bounds, rank, label, case)
 
