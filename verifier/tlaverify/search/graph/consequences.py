@@ -118,8 +118,7 @@ def _drop_idle_facts(graph: ProofGraph, outline: Outline, induction: InductionLe
     cells = (graph.rows[name].consecution for name in list_members(graph, outline, induction))
     needed = {fact for cell in cells for fact in cell.citations.facts}
     facts = tuple(fact for fact in induction.stuttering.facts if fact in needed)
-    definitions = tuple(name for name in induction.stuttering.definitions if name not in outline.derived)
-    induction.stuttering = ByProof(facts, definitions)
+    induction.stuttering = replace(induction.stuttering, facts=facts)
 
 
 def _add_derivation(unit: ModuleUnit, whole: str, cell: CellProof) -> ModuleUnit | None:

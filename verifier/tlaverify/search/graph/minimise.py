@@ -64,6 +64,10 @@ def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> N
     steps = [
         _Step(obligation, leaf, graph, outline) for obligation, leaf in trials.list_leaves(graph, outline)
     ]
+    for step in steps:
+        found = trials.checker.known(step.obligation, trials.choose_options(_EFFORT))
+        if found and found.proved and _is_easy(found):
+            step.effort = _EASY_EFFORT
     minimise(steps, trials.run, _MAX_WORK, _MAX_WORK_OF_STEP)
     proofs = {step.obligation.step: step.proof for step in steps}
     replace_leaves(graph, outline, proofs, {step.obligation.step: step.idle for step in steps})
@@ -167,6 +171,8 @@ class _Step(ShrinkingLeaf[str]):
             yield from bisect(self._list_next_types(), self._list_next_types)
             return
         yield from bisect(self._list_background(), self._list_background)
+        if self.effort == _EASY_EFFORT:  # no definition leads the solver astray
+            return
         helpers = self._list_helpers()
         misleading = [name for name in helpers if self._may_mislead(name)]
         if helpers != misleading:
