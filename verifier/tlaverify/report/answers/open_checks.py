@@ -23,10 +23,10 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
     unsettled = [(a, a.attempt) for a in report.answers if a.attempt is not None and is_open(a)]
     for answer, attempt in unsettled[:_MAX_OPEN]:
         name = answer.check.name
-        yield f"{name} is not proved: {_reason(name, attempt)}"
+        yield f"{name} is not proved: {_explain_failure(name, attempt)}"
         if isinstance(attempt.outcome, Inconclusive):
             yield from _describe_progress(attempt.outcome)
-        yield f"  next: {_next_step(answer, attempt, command(name))}"
+        yield f"  next: {_suggest_next_step(answer, attempt, command(name))}"
     if others := [answer.check.name for answer, _ in unsettled[_MAX_OPEN:]]:
         yield f"also not proved: {', '.join(others)}; select one with --property"
 
@@ -50,7 +50,7 @@ def is_open(answer: CheckAnswer) -> bool:
     return not (attempt.proved or attempt.interrupted) and answer.violation is None
 
 
-def _reason(name: str, attempt: ProofAttempt) -> str:
+def _explain_failure(name: str, attempt: ProofAttempt) -> str:
     temporal, outcome = attempt.temporal, attempt.outcome
     if attempt.objection:
         return attempt.objection
@@ -78,7 +78,7 @@ def _reason(name: str, attempt: ProofAttempt) -> str:
     return "no proof was found"
 
 
-def _next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
+def _suggest_next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
     if attempt.temporal is not None and attempt.temporal.fairness:
         conditions = " and ".join(show(fair.source, ONE_LINE) for fair in attempt.temporal.fairness)
         return f"add {conditions} to the specification, which fixes this in small models"

@@ -229,7 +229,7 @@ class InvariantSearch:
         outcome = search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
-        while (others := _refuting_constants(outcome)) is not None and true_in_model():
+        while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
             more = [f for f in excluding(problem.system, others) if f not in problem.from_model]
             if not more:
                 break
@@ -314,7 +314,7 @@ class InvariantSearch:
         return self._systems[key]
 
 
-def _refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
+def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
     """The constants for which the property or a step of its proof is false; None if none are known."""
     if isinstance(outcome, Falsified):
         return outcome.trace.instance.constants

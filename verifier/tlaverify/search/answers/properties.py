@@ -66,7 +66,7 @@ class PropertySearch:
         if not settled and not (attempt.temporal and attempt.temporal.finite):
             try:
                 pause(Cost.LONG_SEARCH)
-                attempt = self._by_strategies() or attempt
+                attempt = self._prove_by_strategies() or attempt
             except KeyboardInterrupt:
                 attempt = replace(attempt, interrupted=True)
             except BudgetSpent:
@@ -88,7 +88,7 @@ class PropertySearch:
         except BudgetSpent:
             return ProofAttempt()
 
-    def _by_strategies(self) -> ProofAttempt | None:
+    def _prove_by_strategies(self) -> ProofAttempt | None:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
@@ -121,7 +121,7 @@ class PropertySearch:
     def _true_in_model(self) -> bool:
         return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
 
-    def _reducer(self, assumed: tuple[Term, ...]) -> Reducer:
+    def _make_reducer(self, assumed: tuple[Term, ...]) -> Reducer:
         problem = self.invariants.problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
         self.invariants.status("exploring small instances")
         graphs: list[StateGraph] = []
@@ -139,30 +139,32 @@ class PropertySearch:
         violation = self.finding.violation
         if violation is None or violation.trace.loop is None:
             return ProofAttempt()
-        reducer = self._reducer(())
+        reducer = self._make_reducer(())
         live = (p for p in reducer.parts if isinstance(p.claim, Liveness) and reducer.reduce(p) is None)
         fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
         return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
     def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
-        reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
+        reducer, mapped, attempt = self._make_reducer(assumed), True, ProofAttempt()
         for _ in range(_MAX_ROUNDS):
             self.invariants.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
             parts = tuple(filter(None, reduced.values()))
             unranked = next((part for part, found in reduced.items() if found is None), None)
-            violation = self._violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
+            violation = (
+                self._find_violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
+            )
             if violation is not None and self._true_in_model:
                 more = excluding(reducer.system, violation.trace.instance.constants)
                 if not {*more} <= {*assumed}:
-                    reducer = self._reducer(assumed := (*assumed, *more))
+                    reducer = self._make_reducer(assumed := (*assumed, *more))
                     continue
             if violation or unranked:
                 repeating = reducer.list_unranked_actions(unranked) if unranked else ()
                 fairness = reducer.missing_fairness(unranked) if unranked and violation else ()
                 temporal = PropertyOutcome(parts, unranked, tuple(fairness), repeating=repeating)
                 return ProofAttempt(violation=violation, temporal=temporal)
-            attempt = self._from_premises(parts, reducer, assumed)
+            attempt = self._prove_from_premises(parts, reducer, assumed)
             if attempt.outcome is None:  # the reducer has a new instance
                 continue
             premises_open = attempt.temporal is not None and attempt.temporal.checked is None
@@ -176,7 +178,7 @@ class PropertySearch:
             pause(Cost.LONG_SEARCH)
         return attempt
 
-    def _from_premises(
+    def _prove_from_premises(
         self, parts: tuple[Reduced, ...], reducer: Reducer, assumed: tuple[Term, ...]
     ) -> ProofAttempt:
         """Prove the premises, and then the property.
@@ -191,7 +193,7 @@ class PropertySearch:
             self.budget,
             lambda: self._true_in_model,
             self.progress,
-            (*assumed, *_finite_sets(parts, reducer)),
+            (*assumed, *_list_finite_sets(parts, reducer)),
         )
         problem = replace(problem, title=f"a premise of {self.check.name}")
         if isinstance(outcome, Falsified):
@@ -205,7 +207,7 @@ class PropertySearch:
             problem, outcome, interrupted=not is_open(outcome), temporal=PropertyOutcome(parts)
         )
 
-    def _violation(self, reducer: Reducer) -> Violation | None:
+    def _find_violation(self, reducer: Reducer) -> Violation | None:
         """A behaviour of one of the small instances that violates the property."""
         instances = [graph.instance for graph in reducer.graphs]
         return check_small_instances(reducer.system, self.check, _SMALL_STATES, instances).violation
@@ -214,7 +216,7 @@ class PropertySearch:
         self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer
     ) -> ProofAttempt:
         """Derive the property from its premises."""
-        finite = _finite_constants(parts, reducer)
+        finite = _list_finite_constants(parts, reducer)
         system, unused = problem.system, outcome.unused_assumptions
         given = [f for f in finite if isinstance(system, SystemWithExamples) and holds_in_model(system, f)]
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
@@ -247,14 +249,14 @@ class PropertySearch:
         return self._answer(attempt, temporal)
 
 
-def _finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+def _list_finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
     """``IsFiniteSet(S)`` for the constant sets from which the rankings' finite sets are built."""
     used = symbols_in(conjunction([s for r in parts for s in r.finite_sets]), reducer.system.definitions)
     values = reducer.graphs[0].instance.constants if reducer.graphs else {}
     return [Apply(IS_FINITE, (ref(c),)) for c in used if isinstance(values.get(c), frozenset)]
 
 
-def _finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+def _list_finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
     """If a ranking counts a set of the state: that the model's constant sets are finite."""
     system = reducer.system
     counts = any(isinstance(c, Shrinking) for r in parts if r.ranking for c in r.ranking.components)

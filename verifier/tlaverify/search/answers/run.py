@@ -216,7 +216,7 @@ class _Session:
             interrupted = True
         for check in self._attempts:
             self._announce(check)
-        problems = self._problems()
+        problems = self._list_problems()
         faults = [check for check in problems if check in (ASSERTIONS, EVALUATION)]
         answers = (
             *(CheckAnswer(check, finding) for check, finding in problems.items() if check not in faults),
@@ -240,7 +240,7 @@ class _Session:
         began = seconds_spent()
         self._warn(self._subject.warnings)
         self._open_model()
-        if self._problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
+        if self._list_problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
             return
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
@@ -292,7 +292,7 @@ class _Session:
         self._exploration, self._unexplored = opened.exploration, opened.unexplored
         self._warn(opened.warnings)
 
-    def _problems(self) -> dict[Check, Finding]:
+    def _list_problems(self) -> dict[Check, Finding]:
         return self._vacuity | ({} if self._exploration is None else self._exploration.problems())
 
     def _needs_proof_of_no_deadlock(self) -> bool:
@@ -389,7 +389,7 @@ class _Session:
 
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
-            scheduler.add(self._job(check, named=len(checks) > 1))
+            scheduler.add(self._make_job(check, named=len(checks) > 1))
         scheduler.run()
 
     def _is_open(self, check: Check) -> bool:
@@ -444,7 +444,7 @@ class _Session:
             scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 
-    def _job(self, check: Check, named: bool) -> ScheduledJob:
+    def _make_job(self, check: Check, named: bool) -> ScheduledJob:
         """The search for a proof.  It starts again when the exploration finds a violation.
 
         named  whether messages begin with the name of the check.
@@ -558,7 +558,7 @@ class _Session:
             or answer.proof is not None
         ):
             return
-        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._problems():
+        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._list_problems():
             return
         if (not self._options.prove and self._subject.model is not None) or self._is_about_other_behaviours(
             check
@@ -580,14 +580,14 @@ class _Session:
 
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._exploration is not None and self._exploration.coverage.states
-        if not explored and INITIAL not in self._problems():
+        if not explored and INITIAL not in self._list_problems():
             if lacks_initial_state(system):
                 why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
             elif lacks_fair_behaviours(system):
                 why = f"in small instances, {NO_FAIR_BEHAVIOUR}"
                 self._vacuity[FAIRNESS] = Finding(Status.NOT_CHECKED, reason=why, hints=(FAIRNESS_HINT,))
-        if INITIAL not in self._problems():
+        if INITIAL not in self._list_problems():
             self._warn(tuple(idle_actions(system)))
 
     def _announce(self, check: Check) -> None:

@@ -109,9 +109,9 @@ class Reducer:
         if isinstance(claim, Initially):
             return Reduced(part)
         if isinstance(claim, Always):
-            return self._safety(part, claim, mapped)
+            return self._reduce_safety(part, claim, mapped)
         ranking = self._learn(part, self._fairness)
-        return None if ranking is None else self._of_ranking(part, claim, ranking)
+        return None if ranking is None else self._state_premises(part, claim, ranking)
 
     def is_false(self, reduced: Reduced) -> StateGraph | None:
         """A graph in which a premise is false, if there is one."""
@@ -182,7 +182,7 @@ class Reducer:
             return self._learners[key].learn([*fairness, *claim.fair])
         return None
 
-    def _safety(self, part: PropertyPart, claim: Always, mapped: bool) -> Reduced:
+    def _reduce_safety(self, part: PropertyPart, claim: Always, mapped: bool) -> Reduced:
         formula, definitions = claim.formula, self.system.definitions
         is_action = mentions_next(formula, definitions)
         if claim.trigger != TRUE:
@@ -191,7 +191,7 @@ class Reducer:
                 for stable in (claim.trigger,) if is_action else (formula, claim.trigger):
                     stays = builtin("=>", stable, primed(stable))
                     if not table.holds(formula) and table.holds(stays):
-                        return self._from_trigger(part, claim, stable)
+                        return self._reduce_from_trigger(part, claim, stable)
         whole = (for_all(part.bounds, formula),)
         if not is_action:
             return Reduced(part, states=whole)
@@ -199,7 +199,7 @@ class Reducer:
         if not (
             mapped and self.is_refinement and self.graphs and not part.bounds and is_builtin(step, "[]_")
         ):
-            tables = tuple(self._tables(formula))
+            tables = tuple(self._tabulate_choices(formula))
             return Reduced(part, steps=(implies(tables, whole[0]),), tables=tables)
         actions = step_map(
             self.system, step, self.graphs, [p.term for p in self._vocabulary.predicates if not p.term.free]
@@ -210,7 +210,7 @@ class Reducer:
     def _vocabulary(self) -> RankingVocabulary:
         return RankingVocabulary(self.system, self._types, (), self.variables)
 
-    def _tables(self, formula: Term) -> Iterator[Term]:
+    def _tabulate_choices(self, formula: Term) -> Iterator[Term]:
         """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""
         definitions = self.system.own
         calls = (
@@ -232,13 +232,13 @@ class Reducer:
             if len(results) == 1 and isinstance(result := results.pop(), int):
                 yield builtin("=", call, Num(result))
 
-    def _from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
+    def _reduce_from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
         links = [builtin("=>", a, b) for a, b in ((claim.trigger, stable), (stable, claim.formula)) if a != b]
         premises = [for_all(part.bounds, p) for p in (*links, builtin("=>", stable, primed(stable)))]
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
-    def _of_ranking(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
+    def _state_premises(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
         definitions, facts = self.system.definitions, ranking.facts
         kept, pending = conjunction(ranking.kept), conjunction(ranking.pending)
         states, steps = [], []

@@ -60,7 +60,7 @@ def selection_units(
     """
     names = {name: unused_name(name, taken) for name in _NAMES}
     proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
-    statements = _statements(system, formulas, names["SelectedIndices"], taken, write)
+    statements = _state_theorems(system, formulas, names["SelectedIndices"], taken, write)
     own = [
         ModuleUnit("THEOREM", unused_name(f"Selection{i}", taken), s, proof)
         for i, s in enumerate(statements, 1)
@@ -76,7 +76,7 @@ def selection_units(
     ], own
 
 
-def _statements(
+def _state_theorems(
     system: TransitionSystem,
     formulas: Iterable[Term],
     indices: str,
@@ -84,7 +84,7 @@ def _statements(
     write: Callable[[Term], str],
 ) -> Iterator[str]:
     """Yield a statement for each test, for all sequences and parameters."""
-    for operator in {canonical(found): found for found in _selections(system, formulas)}.values():
+    for operator in {canonical(found): found for found in _find_selections(system, formulas)}.values():
         names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
         call = beta(operator, tuple(map(_make_placeholder, (names["s"], *values))))
@@ -100,7 +100,7 @@ def _statements(
         )
 
 
-def _selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
+def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
     """Each call as an operator of its sequence, and of the values that its test uses."""
     for whole in reached(formulas, system.definitions):
         for call in subterms(whole):

@@ -69,6 +69,8 @@ class Conjectures:
         sites = [site for site, _ in find_folds([*goals, self._system.next], self._system)]
         units = TermUnits(self._system, goals)
         shifted = [term for term in written_terms(self._system, goals, paths, units) if is_builtin(term, "+")]
+        self.shifted: Final = shifted
+        """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
         tables = (Columns(scope, self._paths, sites, evidence) for scope in sorted(scopes, key=len))
         self._scopes = [_ScopeConjectures(table, paths, units, shifted) for table in tables if table.every]

@@ -41,24 +41,30 @@ def likely_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Te
     """
     assumed = {part for s in problem.system.assumed for part in subterms(s)}
     types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
-    found = dict.fromkeys(pair for type_ in types for term in subterms(type_) for pair in _pairs(term))
+    found = dict.fromkeys(
+        pair for type_ in types for term in subterms(type_) for pair in _find_outsiders(term)
+    )
     apart: list[Term] = [
         builtin("\\notin", *pair)
         for pair in found
         if not {builtin("\\notin", *pair), builtin("\\in", *pair)} & assumed
     ]
     typed = {t.args[0] for t in assumed if is_builtin(t, "\\in")}
-    first = dict(_first_values(problem))
+    first = dict(_find_initial_constants(problem))
     apart += [builtin("\\in", c, type_) for c, type_ in first.items() if c not in typed]
-    apart += [builtin("\\in", c, builtin("Nat")) for c in _ends(problem) if c not in typed and c not in first]
+    apart += [
+        builtin("\\in", c, builtin("Nat"))
+        for c in _find_interval_ends(problem)
+        if c not in typed and c not in first
+    ]
     sorts = sorts_of(problem.system)
     truths = (ref(c) for c in problem.system.constants if not c.arity and sorts.of(c).shape == "Boolean")
     apart += [builtin("\\in", c, builtin("BOOLEAN")) for c in truths if c not in typed and c not in first]
     formulas = (problem.searched, *lemmas, *problem.system.assumed)
-    return apart + [f for f in _finite(problem, formulas) if f not in assumed]
+    return apart + [f for f in _list_finite_sets(problem, formulas) if f not in assumed]
 
 
-def _ends(problem: Problem) -> Iterator[Term]:
+def _find_interval_ends(problem: Problem) -> Iterator[Term]:
     """The constants that are upper bounds of intervals."""
     system = problem.system
     used = symbols_in(builtin("/\\", system.init, system.next, problem.typing.formula), system.definitions)
@@ -67,7 +73,7 @@ def _ends(problem: Problem) -> Iterator[Term]:
     return (t for t in found if isinstance(t, Apply) and t.op.kind is Kind.CONSTANT)
 
 
-def _finite(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
+def _list_finite_sets(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
     """``IsFiniteSet(S)`` for declared sets S whose cardinality, or that of a subset, is mentioned."""
     found: dict[Term, None] = {}
     for formula in formulas:
@@ -84,7 +90,7 @@ def _finite(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
     return (Apply(IS_FINITE, (s,)) for s in found)
 
 
-def _first_values(problem: Problem) -> Iterator[tuple[Term, Term]]:
+def _find_initial_constants(problem: Problem) -> Iterator[tuple[Term, Term]]:
     """The constants that are initial values of variables, each with the variable's type."""
     definitions = problem.system.definitions
     for part in conjuncts(unfold_head(problem.system.init, definitions)):
@@ -96,7 +102,7 @@ def _first_values(problem: Problem) -> Iterator[tuple[Term, Term]]:
                     yield value, type_
 
 
-def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
+def _find_outsiders(term: Term) -> Iterator[tuple[Term, Term]]:
     r"""The elements e and the declared sets or sets of structures S of a union ``S \cup {e}``."""
     if not is_builtin(term, "\\cup") or term.free:
         return

@@ -54,8 +54,12 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     stated = {part for s in system.assumed for part in subterms(s)}
     denied = [part.args[0] for s in system.assumed for part in conjuncts(s) if is_builtin(part, "~")]
     stated.update(builtin("\\notin", *t.args) for t in denied if is_builtin(t, "\\in"))  # the parser writes ~
-    found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
-    found += _tables(system, used, examples)
+    found = [
+        *_describe_constants(system, examples),
+        *_describe_operators(system, goal),
+        *_relate_constants(system, examples),
+    ]
+    found += _describe_tables(system, used, examples)
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
@@ -68,7 +72,7 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
-    found += [f for s in sets if s in chosen and holds_in_model(system, f := _nonempty(s))]
+    found += [f for s in sets if s in chosen and holds_in_model(system, f := _state_nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
 
 
@@ -101,16 +105,18 @@ def switches(system: TransitionSystem) -> list[Term]:
 
 def orders(system: TransitionSystem, goals: Term) -> list[Term]:
     """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout <= Lease``."""
-    ascending = sorted(_numbers(system, goals).items(), key=lambda item: item[1])
+    ascending = sorted(_select_numbers(system, goals).items(), key=lambda item: item[1])
     return [builtin("<" if a < b else "<=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
 
 
 def numeric_values(system: TransitionSystem, goals: Term) -> list[Term]:
     """Fix each number to its value in the model.  A proof that assumes this is not about every size."""
-    return [builtin("=", ref(constant), Num(value)) for constant, value in _numbers(system, goals).items()]
+    return [
+        builtin("=", ref(constant), Num(value)) for constant, value in _select_numbers(system, goals).items()
+    ]
 
 
-def _numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
+def _select_numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
     """The natural numbers of the model, without those that only its constraints use."""
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
     used = symbols_in(builtin("/\\", system.specification, goals), system.definitions)
@@ -125,7 +131,7 @@ def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[
     if not isinstance(system, SystemWithExamples):
         return []
     own = system.examples
-    empty: list[Term] = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    empty: list[Term] = [_state_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
     return choices(system, others) or empty
 
 
@@ -144,7 +150,7 @@ def excluding_orders(system: TransitionSystem, others: Mapping[Symbol, Value]) -
     return [*(weak or strict)]
 
 
-def _nonempty(set_: Term) -> Term:
+def _state_nonempty(set_: Term) -> Term:
     return builtin("~", builtin("=", set_, builtin("{}")))
 
 
@@ -156,7 +162,7 @@ def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
     return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
 
 
-def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _describe_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
     """The type of each constant, and the formulas about families of sets and about graphs."""
     sorts = sorts_of(system)
     for constant, value in examples.items():
@@ -183,7 +189,7 @@ def _describe_collection(
     if any(isinstance(element, Model | str) for element in elements):
         return  # a set of names is a type itself
     are_pairs = elements and all(isinstance(e, tuple) and len(e) == 2 for e in elements)
-    if are_pairs and (graph := list(_graph(system, constant, examples))):
+    if are_pairs and (graph := list(_describe_graph(system, constant, examples))):
         yield from graph
         return
     type_ = read_constant_type(system, constant, examples)
@@ -198,7 +204,9 @@ def _describe_collection(
         yield pairwise_intersection(system, ref(constant))
 
 
-def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _describe_graph(
+    system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]
+) -> Iterator[Term]:
     """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
     names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
@@ -213,7 +221,7 @@ def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Val
             return
 
 
-def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
+def _describe_operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
     r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
     sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
     kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
@@ -238,7 +246,7 @@ def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
             yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
 
 
-def _tables(
+def _describe_tables(
     system: SystemWithExamples, used: Iterable[Symbol], examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
     r"""``\A x \in Keys : Owner(x) \in Node``, for a table ``Owner(k) == CASE k = "k1" -> ...``.
@@ -261,7 +269,7 @@ def _tables(
             yield from (fact for fact in facts if holds_in_model(system, fact))
 
 
-def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
     r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
     sorts = sorts_of(system)
 

@@ -44,9 +44,12 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.problem.types import Typing, typing_of
 
 _SIZES: Final = (2, 3)
+"""With two sizes, a set that grows with a constant differs from one that is fixed."""
 _MAX_STATES: Final = 2_000
+"""Every goal waits for the types, and the shapes of values show early."""
 _MAX_STEPS: Final = 5_000
 _MAX_ANSWERS: Final = 20
+"""The limits for evaluating one constant set.  A larger one, such as all messages, is of no use as a name."""
 _KINDS: Final = 4
 """The largest set of values that is written as an enumeration."""
 
@@ -68,7 +71,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     instances: list[Instance] = []
     states: list[tuple[int, tuple[Value, ...]]] = []
     whole = True
-    for instance in _instances(system):
+    for instance in _list_instances(system):
         try:
             found = instance.explore(_MAX_STATES)
         except NotExplored:
@@ -99,7 +102,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     return Typing(types, conjunction(parts)) if parts else None
 
 
-def _instances(system: TransitionSystem) -> Iterator[Instance]:
+def _list_instances(system: TransitionSystem) -> Iterator[Instance]:
     """Instances of several sizes, and with each value of constants that are Booleans or strings."""
     seen: list[Mapping[Symbol, Value]] = []
     sizes: list[tuple[int, dict[Symbol, int]]] = [(size, {}) for size in _SIZES]
@@ -150,9 +153,9 @@ class ConstantSets:
         self.fixed: Final = not any(isinstance(v, int) for i in instances for v in i.constants.values())
         self.known: Final[list[tuple[Term, tuple[frozenset[Value], ...]]]] = []
         self.single: Final[list[tuple[Term, tuple[Value, ...]]]] = []
-        for term in dict.fromkeys(_constant_terms(system)):
+        for term in dict.fromkeys(_list_constant_terms(system)):
             try:
-                values = tuple(_value(i, term) for i in instances)
+                values = tuple(_evaluate_constant(i, term) for i in instances)
             except (NotExplored, OutOfSteps):
                 continue
             name = (Model, str) if term in [*map(ref, system.constants)] else Model
@@ -194,7 +197,7 @@ class ConstantSets:
         return [*out, builtin("{}", *map(Str, names))] if names else out
 
 
-def _value(instance: Instance, term: Term) -> Value:
+def _evaluate_constant(instance: Instance, term: Term) -> Value:
     """The value of a constant term. Raises OutOfSteps for a large set, such as that of all messages."""
     instance.allow(_MAX_STEPS, _MAX_ANSWERS)
     try:
@@ -217,7 +220,7 @@ def _subtracts(system: TransitionSystem) -> bool:
     return any(map(subtracts, reached([system.next], system.own)))
 
 
-def _constant_terms(system: TransitionSystem) -> Iterator[Term]:
+def _list_constant_terms(system: TransitionSystem) -> Iterator[Term]:
     """Yield the constants, the constant definitions, and the constant domains of quantifiers."""
     yield from (ref(c) for c in system.constants if not c.arity)
     own = [d for d in system.own.values() if not d.recursive]
@@ -239,7 +242,7 @@ def type_of(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
     values = list(seen)
     sorts: dict[str, list[Seen]] = {}
     for i, value in values:
-        sorts.setdefault(_kind(value), []).append((i, value))
+        sorts.setdefault(_classify(value), []).append((i, value))
     parts: list[Term] = []
     for kind, found in sorts.items():
         more = _FORMS[kind](found, sets)
@@ -249,7 +252,7 @@ def type_of(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
     return reduce(lambda a, b: builtin("\\cup", a, b), parts) if parts else builtin("{}")
 
 
-def _kind(value: Value) -> str:
+def _classify(value: Value) -> str:
     if isinstance(value, Boolean):
         return "truth"
     if isinstance(value, int):
@@ -286,13 +289,13 @@ def _functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     values = [(i, v) for i, t in tables for v in t.values()]
     domain = sets.equal((i, frozenset(t)) for i, t in tables)
     names = all(t and all(isinstance(k, str) for k in t) for _, t in tables)
-    if names and (domain is None or len({_kind(v) for _, v in values}) > 1):
-        return _records(tables, sets)
+    if names and (domain is None or len({_classify(v) for _, v in values}) > 1):
+        return _type_records(tables, sets)
     if domain is not None:
         inner = type_of(dict.fromkeys(values), sets)
         return None if inner is None else [builtin("[->]", domain, inner)]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):
-        return _maps(tables, values, sets)
+        return _type_partial_functions(tables, values, sets)
     lengths = {len(t) for _, t in tables}
     if len(lengths) == 1 and 2 <= (length := lengths.pop()) <= _KINDS:
         factors = [type_of(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)]
@@ -302,7 +305,7 @@ def _functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     return None if inner is None else [builtin("Seq", inner)]
 
 
-def _maps(
+def _type_partial_functions(
     tables: Sequence[tuple[int, Mapping[Value, Value]]], values: Sequence[Seen], sets: ConstantSets
 ) -> list[Term] | None:
     r"""``UNION {[D -> V] : D \in SUBSET K}``, for functions whose domain differs between states."""
@@ -315,7 +318,9 @@ def _maps(
     return [builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), inner)))]
 
 
-def _records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets) -> list[Term] | None:
+def _type_records(
+    tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets
+) -> list[Term] | None:
     """A set of records for each combination of fields."""
     groups: dict[tuple[str, ...], list[tuple[int, Mapping[Value, Value]]]] = {}
     for i, table in tables:

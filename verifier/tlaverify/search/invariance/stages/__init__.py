@@ -27,7 +27,7 @@ from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.apart import apart_from_reachable
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import ModelGraph
-from tlaverify.search.invariance.stages.conjectured import with_conjectures
+from tlaverify.search.invariance.stages.conjectured import with_conjectures, with_conjectures_first
 from tlaverify.search.invariance.stages.mined import (
     with_constants_from_numerals,
     with_larger_constants,
@@ -95,7 +95,7 @@ STAGES: Final = (
     Stage("no-lemmas", without_lemmas),
     Stage("constants-from-numerals", with_constants_from_numerals, for_steps=False),
     Stage("proposed-lemmas", with_proposed_lemmas),
-    Stage("conjectures", with_conjectures, for_steps=False),
+    Stage("conjectures", with_conjectures_first, for_steps=False),
     Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
@@ -105,6 +105,7 @@ STAGES: Final = (
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
     Stage("proved-lemmas", with_proved_lemmas, for_invariants=False),
+    Stage("conjectures", with_conjectures, for_steps=False),
     Stage("other-types", with_other_types),
     Stage("late-mining", with_mined_lemmas, for_steps=False),
     Stage("larger-constants", with_larger_constants, for_steps=False),

@@ -9,6 +9,7 @@ from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction
 from tlaverify.search.engine.turns import Cost, pause, seconds_spent, without_checkpoints
 from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
@@ -21,14 +22,31 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SELECTION_SECONDS: Final = (1.0, 3.0)
 """The nominal seconds for a selection in each round.  One or two lemmas fit into the first."""
+_MANY_GOALS: Final = 5
+"""A learner takes about two seconds for each goal, while all goals share the conjectures."""
 _MAX_WASTE: Final = 4.0
 """After so many nominal seconds without a proof, no goal of the model gets a second round."""
 
 
+def with_conjectures_first(run: InferenceRun) -> Synthesised | None:
+    """Go before the learners if these would be slow.  Otherwise they are as fast, and miss nothing."""
+    problem, system = run.problem, run.problem.system
+    if run.is_large or len(problem.related) >= _MANY_GOALS:
+        return with_conjectures(run)
+    if any(find_uses(text, system) for text in (problem.searched, system.next)):
+        return with_conjectures(run)
+    if not _has_arithmetic(problem):
+        return None
+    pause(Cost.WRITTEN)
+    mine = run.find_quick_mine()
+    return with_conjectures(run) if mine and (mine.conjectures.shifted or mine.conjectures.laws) else None
+
+
 def with_conjectures(run: InferenceRun) -> Synthesised | None:
     """Prove the goal with the conjectures that exclude its spliced counterexamples.  Raises Violated."""
-    if not run.is_large and not _has_arithmetic(run.problem):
-        return None  # for labels and sets in a small model, the learners are as fast, and miss nothing
+    if run.has_conjectured:
+        return None
+    run.has_conjectured = True
     pause(Cost.WRITTEN)
     run.on_status("trying equations and bounds")
     if (mine := run.find_quick_mine()) is None:

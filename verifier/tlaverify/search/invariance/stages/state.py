@@ -135,6 +135,7 @@ class InferenceRun:
     small: Problem | None
     shared: SharedState
     widened: bool = False
+    has_conjectured: bool = False
     implied_by: int = 0
     mined_with: int | None = None
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)

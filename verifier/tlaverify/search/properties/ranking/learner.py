@@ -79,7 +79,7 @@ class RankingLearner:
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
         fairness = [*(one for fair in fairness for one in fair.instances(self._bounds)), *fairness]
-        helpful = [h for fair in fairness if (h := self._helpful_action(fair)) is not None]
+        helpful = [h for fair in fairness if (h := self._make_helpful(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
         own += [builtin("<=", *sides) for t in own if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
@@ -91,11 +91,11 @@ class RankingLearner:
         for candidates in (
             lambda: (),
             lambda: own,
-            lambda: [*own, *self._label_sets(), *self._literals],
-            lambda: [*own, *self._label_sets(), *self._literals, *self._witnesses()],
+            lambda: [*own, *self._list_label_sets(), *self._literals],
+            lambda: [*own, *self._list_label_sets(), *self._literals, *self._list_witnesses()],
         ):
-            ranking = replace(self._empty, kept=self._inductive(candidates()))
-            if (left := self._start(ranking)) in tried:
+            ranking = replace(self._empty, kept=self._select_inductive(candidates()))
+            if (left := self._find_first_steps(ranking)) in tried:
                 continue
             tried.add(left)
             components: list[Component] = []
@@ -117,14 +117,14 @@ class RankingLearner:
         )
         return tuple(dict.fromkeys(action.name for action in actions))
 
-    def _start(self, ranking: Ranking) -> int:
+    def _find_first_steps(self, ranking: Ranking) -> int:
         """The steps that are left before the first component."""
         left = self._table.every
         for fact in (*ranking.pending, *ranking.kept, *ranking.later):
-            left &= ~self._falsifying(self._table, fact)
+            left &= ~self._find_falsifying(self._table, fact)
         return left
 
-    def _falsifying(self, table: StepTable, fact: Term) -> int:
+    def _find_falsifying(self, table: StepTable, fact: Term) -> int:
         """The steps on which an action is false, or before or after which a state predicate is false."""
         false = table.truth(fact).false
         return (
@@ -133,7 +133,7 @@ class RankingLearner:
             else false | table.truth(primed(fact)).false
         )
 
-    def _inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
+    def _select_inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
         """The largest set of candidates that hold from the trigger on, without those that always hold."""
         table, pending = self._table, self._table.truth(conjunction(self._empty.pending)).true
         triggered = pending & table.truth(self._empty.trigger).true
@@ -153,16 +153,16 @@ class RankingLearner:
         """The first candidate that applies. Those that need no finite set come first."""
         candidates = chain(
             (h for h in helpful if not needs_finite_bounds(h)),
-            self._measures(left, quantified=False),
+            self._list_measures(left, quantified=False),
             (c for h in helpful if not needs_finite_bounds(h) for c in self._with_cases(h)),
-            self._monotone(quantified=False),
-            self._measures_with_cases(left, quantified=False),
+            self._list_monotone(quantified=False),
+            self._list_measures_with_cases(left, quantified=False),
             (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._with_cases(h))),
-            self._measures(left, quantified=True),
-            self._monotone(quantified=True),
-            self._shrinking(),
-            self._measures_with_cases(left, quantified=True),
-            self._frontiers(),
+            self._list_measures(left, quantified=True),
+            self._list_monotone(quantified=True),
+            self._list_shrinking(),
+            self._list_measures_with_cases(left, quantified=True),
+            self._list_frontiers(),
             self._list_ring_measures(),
         )
         return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
@@ -170,7 +170,7 @@ class RankingLearner:
     def _excludes(self, component: Component) -> int:
         if component not in self._excluded:
             table = self._table.under(component.bounds)
-            self._excluded[component] = table.to_parent(self._falsifying(table, component.conclusion))
+            self._excluded[component] = table.to_parent(self._find_falsifying(table, component.conclusion))
         return self._excluded[component]
 
     def _breaks(self, component: Component) -> int:
@@ -185,7 +185,7 @@ class RankingLearner:
 
     def _shorten_ranking(self, ranking: Ranking) -> Ranking:
         def is_valid(shorter: Ranking) -> bool:
-            left = self._start(shorter)
+            left = self._find_first_steps(shorter)
             for component in shorter.components:
                 if left & self._breaks(component):
                     return False
@@ -197,11 +197,13 @@ class RankingLearner:
                 shorter = replace(ranking, components=tuple(c for c in ranking.components if c != component))
                 ranking = shorter if is_valid(shorter) else ranking
             for predicate in ranking.kept[::-1]:
-                shorter = replace(ranking, kept=self._inductive(p for p in ranking.kept if p != predicate))
+                shorter = replace(
+                    ranking, kept=self._select_inductive(p for p in ranking.kept if p != predicate)
+                )
                 ranking = shorter if is_valid(shorter) else ranking
         return ranking
 
-    def _helpful_action(self, fair: FairAction) -> Helpful | None:
+    def _make_helpful(self, fair: FairAction) -> Helpful | None:
         """The component for a fairness condition. Its guard is the written one if that enables the action."""
         if fair not in self._helpful:
             self._helpful[fair], definitions = None, self._system.definitions
@@ -219,42 +221,42 @@ class RankingLearner:
                 t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
             ]
             atoms += [p.present for p in self._positions[False] if not p.last]
-            atoms += self._identities(helpful.bounds)
-            cases = _distinct(table, (t for atom in atoms for t in (atom, negation(atom))))
+            atoms += self._list_identities(helpful.bounds)
+            cases = _drop_equivalent(table, (t for atom in atoms for t in (atom, negation(atom))))
             self._cases[helpful.fair] = [replace(helpful, case=case) for case in cases]
         return self._cases[helpful.fair]
 
-    def _identities(self, bounds: Sequence[Bound]) -> list[Term]:
+    def _list_identities(self, bounds: Sequence[Bound]) -> list[Term]:
         """``q = p`` for the property's variable p, which separates its process from all others."""
         pairs = ((q, p) for q in bounds for p in self._bounds if q.domain == p.domain)
         return [builtin("=", ref(q.symbol), ref(p.symbol)) for q, p in pairs]
 
-    def _measures(self, left: int, quantified: bool) -> Iterator[Component]:
-        yield from self._label_ranks(left, quantified)
+    def _list_measures(self, left: int, quantified: bool) -> Iterator[Component]:
+        yield from self._rank_labels(left, quantified)
         yield from self._numbers[quantified]
         yield from self._positions[quantified]
 
-    def _monotone(self, quantified: bool) -> Iterator[Component]:
+    def _list_monotone(self, quantified: bool) -> Iterator[Component]:
         for bounds, atom in self._atoms[quantified]:
             yield from (Monotone(bounds, atom), Monotone(bounds, negation(atom)))
 
-    def _frontiers(self) -> Iterator[Component]:
+    def _list_frontiers(self) -> Iterator[Component]:
         """Monotone components for items that move along numbered stages, as in a pipeline."""
         for quantified in (False, True):
-            for bounds, atom in self._terms(self._vocabulary.cumulative, quantified):
+            for bounds, atom in self._instantiate(self._vocabulary.cumulative, quantified):
                 yield from (Monotone(bounds, negation(atom)), Monotone(bounds, atom))
 
     def _list_ring_measures(self) -> Iterator[Component]:
         for place in self._bounds:
-            conditions = _distinct(self._table, self._literals)[:_MAX_CASES]
+            conditions = _drop_equivalent(self._table, self._literals)[:_MAX_CASES]
             for distance in self._vocabulary.list_ring_distances(place, conditions):
                 yield _make_measure((), distance)
 
-    def _shrinking(self) -> Iterator[Component]:
+    def _list_shrinking(self) -> Iterator[Component]:
         for quantified in (False, True):
-            yield from (Shrinking(*found) for found in self._terms(self._vocabulary.sets, quantified))
+            yield from (Shrinking(*found) for found in self._instantiate(self._vocabulary.sets, quantified))
 
-    def _measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
+    def _list_measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
         """Measures under the predicates that the remaining steps do not make true."""
         cases: dict[tuple[Bound, ...], list[Term]] = {}
 
@@ -262,7 +264,7 @@ class RankingLearner:
             if bounds not in cases:
                 table = self._table.under(bounds)
                 steps = table.from_parent(left)
-                atoms = self._identities(bounds)
+                atoms = self._list_identities(bounds)
                 atoms += (
                     a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
                 )
@@ -279,12 +281,12 @@ class RankingLearner:
 
         for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
             for case in stable(bounds):
-                yield from self._label_ranks(left, quantified, case, bounds)
+                yield from self._rank_labels(left, quantified, case, bounds)
         for measure in self._numbers[quantified]:
             if left & self._excludes(measure):
                 yield from (replace(measure, case=case) for case in stable(measure.bounds))
 
-    def _label_ranks(
+    def _rank_labels(
         self, left: int, quantified: bool, case: Term = TRUE, only: tuple[Bound, ...] | None = None
     ) -> Iterator[Measure]:
         """Rank the values of a label by the longest path in the graph of its remaining changes."""
@@ -292,7 +294,9 @@ class RankingLearner:
             if only not in (None, bounds):
                 continue
             table = self._table.under(bounds)
-            later = self._successors(table, label, values, table.from_parent(left) & table.truth(case).true)
+            later = self._find_later_values(
+                table, label, values, table.from_parent(left) & table.truth(case).true
+            )
             cycles = {v: frozenset(w for w in later[v] if v in later[w]) for v in later}
             below = {cycles[v]: {cycles[w] for w in later[v]} - {cycles[v]} for v in later}
             height: dict[frozenset[Term], int] = {}
@@ -305,34 +309,34 @@ class RankingLearner:
                     if (
                         bounds and not level
                     ):  # a larger instance may reach further final values in these steps
-                        anywhere = self._successors(table, label, values, table.every)
+                        anywhere = self._find_later_values(table, label, values, table.every)
                         own += (v for v in anywhere if anywhere[v] == {v} and v not in later)
-                    rank = builtin("IF", _among(label, own), Num(level), rank)
+                    rank = builtin("IF", _test_label(label, own), Num(level), rank)
                 yield Measure(bounds, rank, label, case)
 
-    def _label_sets(self) -> Iterator[Term]:
+    def _list_label_sets(self) -> Iterator[Term]:
         """For each label, that it has one of the values that may follow the trigger."""
         table = self._table
-        steps = self._start(replace(self._empty, later=()))
+        steps = self._find_first_steps(replace(self._empty, later=()))
         for (_, label), values in self._labels[False]:
-            later = self._successors(table, label, values, steps)
+            later = self._find_later_values(table, label, values, steps)
             triggered = steps & table.truth(self._empty.trigger).true
             first = (v for v in later if triggered & table.truth(builtin("=", label, v)).true)
             reached = {w for v in first for w in later[v]}
-            yield _among(label, [v for v in values if v in reached])
+            yield _test_label(label, [v for v in values if v in reached])
 
-    def _witnesses(self) -> Iterator[Term]:
+    def _list_witnesses(self) -> Iterator[Term]:
         """Existential candidates: some process satisfies a literal, or is at or after a given label."""
-        steps = self._start(replace(self._empty, later=()))
+        steps = self._find_first_steps(replace(self._empty, later=()))
         for (bounds, label), values in self._labels[True]:
             table = self._table.under(bounds)
-            for later in self._successors(table, label, values, table.from_parent(steps)).values():
-                yield for_some(bounds, _among(label, [v for v in values if v in later]))
+            for later in self._find_later_values(table, label, values, table.from_parent(steps)).values():
+                yield for_some(bounds, _test_label(label, [v for v in values if v in later]))
         for bounds, atom in self._atoms[True]:
             yield from (for_some(bounds, atom), for_some(bounds, negation(atom)))
 
     @staticmethod
-    def _successors(
+    def _find_later_values(
         table: StepTable, label: Term, values: Sequence[Term], steps: int
     ) -> dict[Term, set[Term]]:
         """For each value that the label has in these steps, the values that it can reach, itself too."""
@@ -344,7 +348,7 @@ class RankingLearner:
                 own |= later[middle] if middle in own else set()
         return later
 
-    def _terms(self, templates: Iterable[Template], quantified: bool) -> Iterator[_Term]:
+    def _instantiate(self, templates: Iterable[Template], quantified: bool) -> Iterator[_Term]:
         found = (self._vocabulary.instances(t, self._table, self._bounds, quantified) for t in templates)
         return (_Term(*pair) for pair in dict.fromkeys(chain.from_iterable(found)))
 
@@ -355,7 +359,7 @@ class RankingLearner:
     @cached_property
     def _atoms(self) -> _Lazy[_Term]:
         def atoms(quantified: bool) -> Iterator[_Term]:
-            yield from self._terms(self._vocabulary.predicates, quantified)
+            yield from self._instantiate(self._vocabulary.predicates, quantified)
             yield from (_Term(p.bounds, p.present) for p in self._positions[quantified] if not p.last)
 
         return _Lazy(atoms)
@@ -363,14 +367,16 @@ class RankingLearner:
     @cached_property
     def _labels(self) -> _Lazy[tuple[_Term, list[Term]]]:
         labels = self._vocabulary.labels
-        return _Lazy(lambda q: ((t, values) for label, values in labels for t in self._terms([label], q)))
+        return _Lazy(
+            lambda q: ((t, values) for label, values in labels for t in self._instantiate([label], q))
+        )
 
     @cached_property
     def _numbers(self) -> _Lazy[Measure]:
         def measures(quantified: bool) -> Iterator[Measure]:
             numbers = [
                 (bounds, term)
-                for bounds, term in self._terms(self._vocabulary.numbers, quantified)
+                for bounds, term in self._instantiate(self._vocabulary.numbers, quantified)
                 if variables_in(term, self._system.definitions)
                 and self._table.under(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
             ]
@@ -389,7 +395,7 @@ class RankingLearner:
                     both = Template(
                         builtin("<<>>", queue.term, element.term), (*queue.parameters, *element.parameters)
                     )
-                    for bounds, pair in self._terms([both], quantified):
+                    for bounds, pair in self._instantiate([both], quantified):
                         if is_builtin(pair, "<<>>") and ELEMENT in pair.free:
                             yield from (
                                 Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
@@ -413,13 +419,13 @@ def _make_measure(bounds: tuple[Bound, ...], value: Term) -> Measure:
     return Measure(bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value)
 
 
-def _among(label: Term, values: Sequence[Term]) -> Term:
+def _test_label(label: Term, values: Sequence[Term]) -> Term:
     return (
         builtin("=", label, values[0]) if len(values) == 1 else builtin("\\in", label, builtin("{}", *values))
     )
 
 
-def _distinct(table: StepTable, predicates: Iterable[Term]) -> list[Term]:
+def _drop_equivalent(table: StepTable, predicates: Iterable[Term]) -> list[Term]:
     """The first of the predicates that are true on the same steps, unless they are constant."""
     found: dict[int, Term] = {}
     for predicate in predicates:
