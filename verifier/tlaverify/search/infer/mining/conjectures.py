@@ -154,8 +154,8 @@ class _ScopeConjectures:
             rows = list(dict.fromkeys(zip(*(values[term] for term in terms), strict=True)))
             charge(Operation.LEARNER_NODE, len(rows) + len(terms) ** 2)
             for sides in solve_equations(terms, rows):
-                used = [term for term, _ in sides]
-                if table.is_own(*used) and not set(counters).isdisjoint(used):
+                used = [term for term, _ in sides if term != Num(1)]
+                if len(used) > 1 and table.is_own(*used) and not set(counters).isdisjoint(used):
                     yield close(table.scope, write_equation(sides))
 
     def list_unguarded(self) -> Iterator[Term]:

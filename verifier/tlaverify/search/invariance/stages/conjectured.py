@@ -90,7 +90,7 @@ def _choose_types(run: InferenceRun) -> Problem:
     if typing.formula not in shared.open_types or shared.proved.find(typing.formula):
         return replace(problem, typing=typing)
     wider = with_wider_types(problem, sets=True).typing
-    if run.is_large:
+    if run.is_large or len(problem.related) < _MANY_GOALS:
         wider = wider.only(
             dependencies_of(system).closure(variables_in(problem.searched, system.definitions))
         )
