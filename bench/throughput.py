@@ -4,7 +4,8 @@
 
 ``models/large.tsv`` lists the models.  The checkout of OWNER/NAME is CHECKOUTS/OWNER+NAME.  FILE keeps TLC's
 figures for the next run.  With ``--small``, both tools finish each model with smaller constants, and the exit
-code is 1 unless they have the same verdicts and numbers of states.
+code is 1 unless they have the same verdicts and numbers of states.  ``--cluster`` prints the shares of the main
+process and of the scheduler in the CPU time, and how many workers the busier of them can feed.
 """
 
 from __future__ import annotations
@@ -17,12 +18,15 @@ import subprocess
 import sys
 import tempfile
 import time
+from operator import sub
 from pathlib import Path
 from statistics import geometric_mean
 from typing import NamedTuple
 
 import psutil
 from public_models import ask_tlc, ask_verify, judge
+
+_WARM_UP_SECONDS = 8
 
 
 class Progress(NamedTuple):
@@ -34,7 +38,7 @@ def _run_for(seconds: int, command: list[str], folder: Path, count: str) -> Prog
     """Stop the command after so much CPU time.  The pattern ``count`` finds the states in its output."""
     with tempfile.TemporaryFile("w+") as output:
         process = psutil.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
-        while sum(process.cpu_times()[:2]) < seconds and process.status() != psutil.STATUS_ZOMBIE:
+        while _cpu_seconds(process) < seconds and process.status() != psutil.STATUS_ZOMBIE:
             time.sleep(0.1)
         process.terminate()
         usage = os.wait4(process.pid, 0)[2]
@@ -49,14 +53,56 @@ def run_tlc(module: Path, config: Path, class_path: str, seconds: int) -> Progre
     with tempfile.TemporaryDirectory() as scratch:
         java = ["java", "-XX:+UseParallelGC", "-XX:ActiveProcessorCount=1", "-Xmx4g", "-cp", class_path]
         java += [f"-Djava.io.tmpdir={scratch}", "-Dtlc2.TLC.progressInterval=1"]
-        tlc = ["tlc2.TLC", "-noGenerateSpecTE", "-metadir", scratch, "-config", str(config), module.name]
+        tlc = [
+            "tlc2.TLC",
+            "-deadlock",
+            "-noGenerateSpecTE",
+            "-metadir",
+            scratch,
+            "-config",
+            str(config),
+            module.name,
+        ]
         return _run_for(seconds, [*java, *tlc], module.parent, r"([\d,]+) distinct states found")
 
 
-def run_verify(module: Path, config: Path, seconds: int) -> Progress:
+def _verify_command(module: Path, config: Path) -> list[str]:
     command = [str(Path(sys.executable).with_name("verify")), "check", module.name, "--config", str(config)]
-    command += ["--only", "models", "-j1", "--no-cache"]
-    return _run_for(seconds, command, module.parent, r"(?:first|all) (\d+) states")
+    return [*command, "--only", "models", "-j1", "--no-cache", "--no-deadlock"]
+
+
+def run_verify(module: Path, config: Path, seconds: int) -> Progress:
+    return _run_for(seconds, _verify_command(module, config), module.parent, r"(?:first|all) (\d+) states")
+
+
+def measure_share(module: Path, config: Path, seconds: int) -> None:
+    """Print how the CPU time is divided while two Dask workers use so many seconds, after their start."""
+    from distributed import LocalCluster
+
+    with LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as cluster:
+        workers = [psutil.Process(worker.pid) for worker in cluster.workers.values()]
+        command = [*_verify_command(module, config), "--cluster", cluster.scheduler_address]
+        main = psutil.Popen(command, cwd=module.parent, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+        def read_after(duration: float) -> list[float]:
+            end = _cpu_seconds(*workers) + duration
+            while _cpu_seconds(*workers) < end and main.poll() is None:
+                time.sleep(0.2)
+            return [_cpu_seconds(main), time.process_time(), _cpu_seconds(*workers)]
+
+        before = read_after(_WARM_UP_SECONDS)
+        own, scheduler, others = map(sub, read_after(seconds), before)
+        main.kill()
+        main.wait()
+    share, gain = own / (own + scheduler + others), min(30, others / max(own, scheduler))
+    print(
+        f"| {module.stem} | {share:.0%} | {scheduler / (own + scheduler + others):.0%} | {gain:.1f} |",
+        flush=True,
+    )
+
+
+def _cpu_seconds(*processes: psutil.Process) -> float:
+    return sum(sum(process.cpu_times()[:2]) for process in processes)
 
 
 def compare_small(module: Path, config: Path, constants: str, class_path: str, seconds: int) -> bool:
@@ -67,7 +113,10 @@ def compare_small(module: Path, config: Path, constants: str, class_path: str, s
     with tempfile.TemporaryDirectory() as scratch:
         small = Path(scratch, config.name)
         small.write_text(text, encoding="utf-8")
-        tlc, ours = ask_tlc(module, small, [], class_path, seconds), ask_verify(module, small, [], seconds)
+        tlc, ours = (
+            ask_tlc(module, small, ["-deadlock"], class_path, seconds),
+            ask_verify(module, small, ["-deadlock"], seconds),
+        )
     print(f"{module.stem}: TLC {tlc.verdict} {tlc.states}, ours {ours.verdict} {ours.states}", flush=True)
     return judge(tlc, ours) == "agrees"
 
@@ -80,6 +129,7 @@ def main() -> int:
     parser.add_argument("--answers", type=Path)
     parser.add_argument("--only", default="")
     parser.add_argument("--small", action="store_true")
+    parser.add_argument("--cluster", action="store_true")
     given = parser.parse_args()
     known = json.loads(given.answers.read_bytes()) if given.answers and given.answers.exists() else {}
     ratios, agree = [], True
@@ -89,6 +139,9 @@ def main() -> int:
         repository, _, module, config, constants = row.split("\t")
         top = given.checkouts.resolve() / repository.replace("/", "+")
         model = top / module, top / config
+        if given.cluster:
+            measure_share(*model, given.seconds)
+            continue
         if given.small:
             agree &= compare_small(*model, constants, given.class_path, given.seconds)
             continue

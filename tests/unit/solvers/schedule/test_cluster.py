@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import shutil
@@ -10,10 +9,10 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
+from dask_cluster import ROOT, SOURCES, SUPPORT, Cluster, running_scheduler
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Unknown
@@ -29,9 +28,6 @@ pytestmark = pytest.mark.slow
 
 pytest.importorskip("distributed", reason="the extra cluster is not installed")
 
-ROOT = Path(__file__).parents[4]
-SOURCES = [str(ROOT / part) for part in ("verifier", "encodings", "obligations")]
-SUPPORT = str(Path(__file__).parent / "support")
 TRUE = "smt: (assert false)"
 OPEN = "smt: (declare-const p Bool)(assert p)"
 
@@ -39,61 +35,10 @@ Make = Callable[..., Obligation]
 Settings = Callable[..., Options]
 
 
-@dataclass
-class Cluster:
-    """A scheduler with its workers, all started here."""
-
-    folder: Path
-    address: str = ""
-    processes: list[subprocess.Popen[str]] = field(default_factory=list)
-
-    def start(self, *arguments: str, sources: list[str] = SOURCES) -> subprocess.Popen[str]:
-        """Start one of Dask's commands, and return when it says that it is ready."""
-        path = os.pathsep.join([*sources, SUPPORT])
-        environment = {**os.environ, "PYTHONPATH": path, "DASK_DISTRIBUTED__WORKER__DAEMON": "True"}
-        process = subprocess.Popen(
-            [sys.executable, "-m", *arguments], cwd=self.folder, env=environment, text=True,
-            stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
-            start_new_session=True,
-        )  # fmt: skip
-        self.processes.append(process)
-        assert process.stderr is not None
-        said = []
-        for line in process.stderr:
-            said.append(line)
-            if "Scheduler at:" in line:
-                self.address = line.rpartition(" ")[2].strip()
-                return process
-            if "Registered to:" in line:
-                return process
-        raise AssertionError("".join(said))
-
-    def worker(self, *arguments: str, sources: list[str] = SOURCES) -> subprocess.Popen[str]:
-        """A worker with one thread."""
-        name = f"worker-{len(self.processes)}"
-        return self.start(
-            "distributed.cli.dask_worker", self.address, "--nthreads", "1", "--no-dashboard",
-            "--local-directory", str(self.folder / name), *arguments, sources=sources,
-        )  # fmt: skip
-
-    def close(self) -> None:
-        while self.processes:
-            process = self.processes.pop()
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
-            process.communicate()
-
-
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Cluster]:
-    made = Cluster(tmp_path)
-    try:
-        made.start(
-            "distributed.cli.dask_scheduler", "--host", "127.0.0.1", "--port", "0", "--no-dashboard",
-        )  # fmt: skip
+    with running_scheduler(tmp_path) as made:
         yield made
-    finally:
-        made.close()
 
 
 def outcome(results: tuple[Result, ...]) -> list[tuple[str, str, str]]:

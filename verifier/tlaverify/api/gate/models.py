@@ -154,7 +154,10 @@ def check_models(
     for real, file in selection.files.items():
         try:
             model = read_model(
-                file, project, gate.folders.roots, resources_of(gate.options.jobs, gate.options.memory)
+                file,
+                project,
+                gate.folders.roots,
+                resources_of(gate.options.jobs, gate.options.memory, gate.options.cluster),
             )
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]

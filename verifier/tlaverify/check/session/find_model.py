@@ -13,7 +13,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.models.modelcheck.model import TlcModel
-from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.resources import Cluster, Resources
 from tlaverify.models.states.tlc.apply_record import apply_record
 from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
@@ -77,6 +77,12 @@ def _has_text_of(module: ModuleInfo, program: Program | None) -> bool:
     return program is None or module.source.text.split() == program.main.source.text.split()
 
 
-def resources_of(jobs: int | None, memory: int) -> Resources:
-    """An exploration gets as many processes, and as much memory for each, as the solvers."""
-    return Resources(jobs or os.cpu_count() or 1, memory)
+def resources_of(jobs: int | None, memory: int, cluster: str = "") -> Resources:
+    """An exploration gets as many processes, as much memory for each, and the same cluster as the solvers."""
+
+    def connect() -> Cluster:
+        from tlaverify.solvers.schedule.cluster import ClusterPool
+
+        return ClusterPool(cluster, None)
+
+    return Resources(jobs or os.cpu_count() or 1, memory, cluster=connect if cluster else None)

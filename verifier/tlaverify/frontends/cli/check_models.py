@@ -111,7 +111,7 @@ class ModelRunner:
             self.project,
             self.run,
             self._task,
-            resources_of(settings.jobs, settings.memory),
+            resources_of(settings.jobs, settings.memory, settings.cluster),
             checkpoints=None if self.caches is None else folder,
             tell=self.console.diagnostics,
         )

@@ -113,7 +113,8 @@ class ProofFlags(Flags):
     cluster: Annotated[
         str | None,
         typer.Option(
-            metavar="ADDRESS", help="Prove on the workers of the Dask scheduler at tcp://HOST:PORT."
+            metavar="ADDRESS",
+            help="Prove and explore on the workers of the Dask scheduler at tcp://HOST:PORT.",
         ),
     ] = None
     output_format: Annotated[

@@ -16,6 +16,8 @@
 ``waves``       the same search for many states at once.
 ``workers``     forked processes that share the work; ``value_log`` keeps their keys the same.
 ``channel``     the messages between them.
+``cluster``     the same work on other machines, whose side is in ``replicas``; ``parcels`` carries the keys.
+``simulation``  the random choices of a walk.
 ``resources``   the number of jobs, and the limit on memory.
 ``space``       states as integers (``keys``), with the cached ``transitions`` and ``formulas``.
 ``ground``      the ground instances of actions and invariants; ``trees`` keeps their results by cells.

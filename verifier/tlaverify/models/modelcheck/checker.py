@@ -18,6 +18,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked
+from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -83,6 +84,7 @@ class ModelChecker:
         progress: Callable[[ExplorationProgress], None] = lambda _: None,
         *,
         resources: Resources = ONE_PROCESS,
+        remote: RemoteModel | None = None,
     ) -> None:
         self.model: Final = model
         self.error: NotExplored | None = None
@@ -108,7 +110,13 @@ class ModelChecker:
             violated=violated,
         )
         self._traversal: Final = Traversal(
-            model, self._space, self._graph, self._checks, workers=self._workers, resources=resources
+            model,
+            self._space,
+            self._graph,
+            self._checks,
+            workers=self._workers,
+            resources=resources,
+            remote=remote,
         )
         self._liveness_checked = STATES_PER_BATCH // _LIVENESS_GROWTH
         self._live_coverage: dict[Check, Coverage] = {}
@@ -262,7 +270,7 @@ class ModelChecker:
         except sqlite3.Error as error:
             self.out_of_memory = f"states cannot be stored in the temporary folder (TMPDIR): {error}"
         finally:
-            self._traversal.end_waves()
+            self._traversal.pause()
             instance.allow(None)
 
     def resume(self, file: CheckpointFile) -> None:
@@ -444,16 +452,12 @@ class ModelChecker:
 
     def simulate(self, simulation: Simulation, limit: int) -> None:
         """Check random behaviours instead of exploring.  ``limit`` bounds the initial states."""
-        graph, traversal, chance = self._graph, self._traversal, Random(simulation.seed)
+        graph, traversal = self._graph, self._traversal
         steps = simulation.runs * simulation.depth
         try:
             with self._limited(limit + steps):
                 traversal.start_simulation(min(limit, _SIMULATED_ROOTS))
-                while graph.roots and graph.walks < simulation.runs and self._checks.wanted:
-                    graph.walks += 1
-                    graph.walk = [chance.choice(graph.roots)]
-                    while len(graph.walk) <= simulation.depth and traversal.simulate_step(chance):
-                        pass
+                for _ in traversal.simulate(simulation):
                     self._take_stock()
                 graph.walk = []
                 self._check_liveness(limit, parallel=False)

@@ -53,6 +53,11 @@ class PartialCheck:
     holds_in_all: BatchTest
     tentative: bool
 
+    @property
+    def label(self) -> str:
+        """The tests with one label are always closed together."""
+        return f"{self.check.kind.name} {self.check.name} {self.tentative}"
+
 
 class Checks:
     """Keeps the open checks, and settles one when a path of the graph violates it.

@@ -13,7 +13,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, Severity
@@ -25,6 +25,7 @@ from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
+from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import (
     has_fair_behaviour,
@@ -34,6 +35,7 @@ from tlaverify.models.modelcheck.fairness import (
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
+from tlaverify.models.modelcheck.replicas import compute_chunk, pack_model
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources, Simulation
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
@@ -165,7 +167,9 @@ class Exploration:
         for warning in replaced_in_instances(self.model):
             self._add_problem(MODEL, f"TLC would check a different model: {warning.message}")
         if self._system.variables or self._checks:
-            self.checker = self._new_checker(finite, self._checks, self._report)
+            self.checker = self._new_checker(finite, self._checks, self._report, self._remote(finite))
+        if self.checker is not None and self.checker.reads_run and self._resources.cluster:
+            self._warn_of_cluster("it uses TLC's level, registers or statistics, or writes files")
         if self.checker is not None and (ignored := " and ".join(self.checker.ignored)):
             message = f"{ignored} of {name} is not used, because a liveness property is checked"
             self._warn(
@@ -239,8 +243,21 @@ class Exploration:
     def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:
         self._warnings.append(Diagnostic("configuration", message, severity=severity, notes=(note,)))
 
+    def _remote(self, finite: FiniteModel) -> RemoteModel | None:
+        if self._resources.cluster is None:
+            return None
+        compute = partial(compute_chunk, pack_model(self.model, finite, self._checks))
+        return RemoteModel(self._resources.cluster, compute, self._warn_of_cluster)
+
+    def _warn_of_cluster(self, why: str) -> None:
+        self._warn(f"{self.model.name} was finished on this machine, without the cluster", why)
+
     def _new_checker(
-        self, finite: FiniteModel, checks: Sequence[Check], violated: Callable[[Check, Finding], None]
+        self,
+        finite: FiniteModel,
+        checks: Sequence[Check],
+        violated: Callable[[Check, Finding], None],
+        remote: RemoteModel | None = None,
     ) -> ModelChecker:
         started = time.perf_counter()
 
@@ -251,7 +268,9 @@ class Exploration:
                 line += f", depth {now.depth}, queue {now.queue}, {rate:.0f} states/s, {now.memory} MiB"
             self.listener.status(line)
 
-        return ModelChecker(finite, checks, self._undecided, violated, progress, resources=self._resources)
+        return ModelChecker(
+            finite, checks, self._undecided, violated, progress, resources=self._resources, remote=remote
+        )
 
     def _report(self, check: Check, finding: Finding) -> None:
         if check not in self._hidden:

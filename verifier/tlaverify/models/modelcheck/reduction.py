@@ -73,6 +73,8 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
         for i, term in enumerate(terms)
         if term not in named
     ]
+    for _, cell in computed:
+        cell.values[0] = None  # the keys of states have this code, so it must mean the same in all processes
     visible = space.projection(seen)
 
     def viewed(key: int) -> int:

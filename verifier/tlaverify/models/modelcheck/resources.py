@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import os
 import time
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from tlaverify.kernel.memory import available, resident
 
@@ -18,12 +19,23 @@ _INTERVAL_SECONDS: Final = 0.05
 """A measurement reads several files, so it is not repeated at once."""
 
 
+class Cluster(Protocol):
+    """Other machines, as ``solvers.schedule.cluster.ClusterPool`` offers them.  Failures are ValueErrors."""
+
+    def submit(
+        self, function: Callable[[Any], Any], arguments: Sequence[Any], priority: int
+    ) -> list[Any]: ...
+    def gather(self, futures: list[Any], waiting: Callable[[], None]) -> list[Any]: ...
+    def close(self) -> None: ...
+
+
 @dataclass(frozen=True, slots=True)
 class Resources:
     """How to explore.  Only ``memory`` can change a result, except near the limit on iterations (ADR 058).
 
     jobs    the number of processes, including the calling one.
     memory  the MiB by which each of them may grow; 0 for as much as the machine has.
+    cluster  connects to the machines that expand states and take walks, in place of further processes.
 
     The others say when a faster method is worth its start.  Tests and comparisons lower them.
 
@@ -37,6 +49,7 @@ class Resources:
     cells_from: float = CELLS_FROM
     waves_from: float = 2_000
     workers_from: float = 5_000
+    cluster: Callable[[], Cluster] | None = None
 
 
 ONE_PROCESS: Final = Resources()

@@ -13,15 +13,17 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
+from tlaverify.models.modelcheck.cluster import ClusterWorkers, RemoteModel
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
-from tlaverify.models.modelcheck.resources import Resources
+from tlaverify.models.modelcheck.resources import Resources, Simulation
 from tlaverify.models.modelcheck.results import DEADLOCK, CheckKind
+from tlaverify.models.modelcheck.simulation import draw_step, start_walk
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Expectations, Waves
+from tlaverify.models.modelcheck.waves import MAX_SUBMITTED, Agenda, Expectations, Walk, Waves
 from tlaverify.models.modelcheck.workers import WaveWorkers
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
@@ -32,6 +34,9 @@ STATES_PER_BATCH: Final = 2_000
 """The number of states between two reports of progress."""
 _ELEMENTS_PER_BATCH: Final = 100_000
 """A batch ends early if its new values have this many elements, so that the memory is measured in time."""
+_WALK_GROWTH: Final = 8
+_STEPS_AHEAD: Final = 100_000
+"""A cluster takes so many times the walks so far at once, with at most so many steps."""
 _MIN_WAVE: Final = 64
 _WAVE_SHARE: Final = 4
 """The submitted waves have at most this fraction of the known states, because a violation wastes them."""
@@ -49,7 +54,9 @@ class Traversal:
         *,
         workers: WaveWorkers,
         resources: Resources,
+        remote: RemoteModel | None = None,
     ) -> None:
+        self._cluster: Final = None if remote is None else ClusterWorkers(remote, space, workers.pulse)
         self._model, self._space, self._graph, self._checks = model, space, graph, checks
         self._workers, self._resources = workers, resources
         self.walked = 0
@@ -163,19 +170,35 @@ class Traversal:
         charge(Operation.TRANSITION, (len(self._upcoming) - before) * len(layout.cells))
         return len(self._upcoming)
 
+    def _agenda(self) -> Agenda:
+        checks = self._checks
+        labels = tuple(test.label for test in (*checks.state_tests, *checks.step_tests))
+        return Agenda(labels, DEADLOCK in checks.open, bool(checks.liveness), frozenset(self._graph.rejected))
+
+    def new_waves(self, agenda: Agenda, remotely: bool = False) -> Waves:
+        """Raises ValueError if the agenda is that of a model with other tests."""
+        of_states = [test for test in self._checks.state_tests if test.label in agenda.tests]
+        of_steps = [test for test in self._checks.step_tests if test.label in agenda.tests]
+        if tuple(test.label for test in (*of_states, *of_steps)) != agenda.tests:
+            raise ValueError("not all of its checks can be evaluated")
+        expected = Expectations(
+            invariants=[test.holds_in_all for test in of_states],
+            step_tests=[test.holds_in_all for test in of_steps],
+            constraints=self._constraints,
+            action_constraints=self.action_constraints,
+            agenda=agenda,
+        )
+        if remotely and self._cluster is not None and self._cluster.is_usable:
+            self._cluster.begin(agenda)
+            return Waves(self._space, self._graph, self._cluster, expected)
+        return Waves(self._space, self._graph, self._workers, expected)
+
     def _wave(self, room: int, limit: int, parallel: bool) -> None:
-        if self._waves is None:
-            expected = Expectations(
-                invariants=[test.holds_in_all for test in self._checks.state_tests],
-                step_tests=[test.holds_in_all for test in self._checks.step_tests],
-                constraints=self._constraints,
-                action_constraints=self.action_constraints,
-                no_deadlock=DEADLOCK in self._checks.open,
-                keep_edges=bool(self._checks.liveness),
-            )
-            self._waves = Waves(self._space, self._graph, self._workers, expected)
-        self.is_wide |= len(self._graph.parents) >= self._resources.workers_from
-        waves = self._waves
+        if not self.is_wide and len(self._graph.parents) >= self._resources.workers_from:
+            self.is_wide = True
+            if self._cluster is not None:
+                self.end_waves()
+        waves = self._waves = self._waves or self.new_waves(self._agenda(), parallel and self.is_wide)
         try:
             if not waves.advance(room, limit, self.jobs(parallel), self._upcoming):
                 self.end_waves()
@@ -192,6 +215,14 @@ class Traversal:
         """Stop the workers.  The next wave starts new ones, which see the checks as they are then."""
         self._workers.stop()
         self._waves = None
+        if self._cluster is not None:
+            self._cluster.stop()
+
+    def pause(self) -> None:
+        """End the waves, and leave the cluster."""
+        self.end_waves()
+        if self._cluster is not None:
+            self._cluster.close()
 
     def _start(self, limit: float) -> None:
         more, self._more_initial = self._more_initial, None  # after an exception, it begins again
@@ -320,26 +351,39 @@ class Traversal:
             self._graph.walk.append(chance.choice(allowed))
         return bool(allowed)
 
-    def simulate_step(self, chance: Random) -> bool:
-        """Like ``walk_on``, but the graph keeps the walk, so that lassos can be found in it.
+    def simulate(self, simulation: Simulation) -> Iterator[None]:
+        """Take the walks of a simulation, and yield after each.  The graph keeps them, for lassos."""
+        graph = self._graph
+        ready: deque[Walk | None] = deque()
+        while graph.roots and graph.walks < simulation.runs and self._checks.wanted:
+            # The first walks are taken here, because they meet most constraints and many violations.
+            if not ready and self._cluster is not None and not self.reads_run and graph.walks:
+                count = min(_WALK_GROWTH * graph.walks, _STEPS_AHEAD // max(1, simulation.depth) + 1)
+                numbers = range(graph.walks, simulation.runs)[:count]
+                ready += self.new_waves(self._agenda(), remotely=True).take_walks(simulation, numbers)
+            chance, start = start_walk(simulation.seed, graph.walks, len(graph.roots))
+            graph.walks += 1
+            graph.walk = [graph.roots[start]]
+            if ready and (walk := ready.popleft()) is not None:
+                for action, after in zip(walk.actions, walk.keys, strict=True):
+                    self._take(action, graph.walk[-1], after)
+            else:
+                while len(graph.walk) <= simulation.depth and self._simulate_step(chance):
+                    pass
+            yield
 
-        As in TLC, an action is drawn first, and then one of its steps.
-        """
-        graph, failures = self._graph, self._checks.failures
-        key = graph.walk[-1]
+    def _simulate_step(self, chance: Random) -> bool:
+        def accepts(key: int, after: int) -> bool:
+            # Stuttering wastes the walk, unless the level tells the two states apart.
+            return self._step(key, after) and (after != key or self.reads_run)
+
+        key, failures = self._graph.walk[-1], self._checks.failures
         steps = self._space.transitions.steps(key, self._checks.failed)
         if not steps and failures == self._checks.failures:
             self._checks.deadlock(key)
-        by_action: dict[int, list[int]] = {}
-        for action, change in steps:
-            by_action.setdefault(action, []).append(key ^ change)
-        for action in chance.sample([*by_action], len(by_action)):
-            following = [after for after in dict.fromkeys(by_action[action]) if self._step(key, after)]
-            # Stuttering wastes the walk, unless the level tells the two states apart.
-            if following := [after for after in following if after != key or self.reads_run]:
-                self._take(action, key, chance.choice(following))
-                return True
-        return False
+        if (step := draw_step(key, steps, chance, accepts)) is not None:
+            self._take(step[0], key, step[1])
+        return step is not None
 
     def _take(self, action: int, key: int, after: int) -> None:
         graph = self._graph

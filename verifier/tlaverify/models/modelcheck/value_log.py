@@ -11,10 +11,11 @@ import marshal
 import mmap
 import os
 import tempfile
+from collections.abc import Callable
 from itertools import chain
 from typing import Any, Final
 
-from tlaverify.models.evaluate.values import Boolean, Function, Model, Value, boolean
+from tlaverify.models.evaluate.values import Boolean, Function, Model, Value, boolean, function
 from tlaverify.models.states.cells import StateCell, StateLayout
 
 _FORMS: Final = (int, str, Boolean, Model, frozenset, tuple, Function)
@@ -40,6 +41,14 @@ class ValueTable:
         for form, content in parts:
             self._remember(self._build(_FORMS[form], content))
 
+    @classmethod
+    def read(cls, parts: list[tuple[int, Any]], share: Callable[[Value], Value]) -> list[Value]:
+        """The values of a complete table.  ``share`` may replace each by an equal one."""
+        table = cls()
+        for form, content in parts:
+            table.values.append(share(table._build(_FORMS[form], content)))
+        return table.values
+
     def position(self, value: Any, new_parts: list[tuple[int, Any]]) -> int:
         """The number of a value.  The records for its unknown parts are appended to ``new_parts``."""
         if (known := self._positions.get(value)) is not None:
@@ -57,7 +66,7 @@ class ValueTable:
         if type(content) is not list:
             return boolean(content) if form is Boolean else form(content)
         inner, half = list(map(self.values.__getitem__, content)), len(content) // 2
-        return Function(zip(inner[:half], inner[half:], strict=True)) if form is Function else form(inner)
+        return function(zip(inner[:half], inner[half:], strict=True)) if form is Function else form(inner)
 
     def _remember(self, value: Any) -> int:
         self.values.append(value)

@@ -10,18 +10,22 @@ The next waves are submitted before one is merged, so that the workers need not 
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from itertools import chain, filterfalse, islice
 from math import ceil
-from typing import Any, Final, TypeAlias
+from random import Random
+from typing import Any, Final, NamedTuple, Protocol, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
+from tlaverify.models.modelcheck.parcels import KeyChange, MapKeys
+from tlaverify.models.modelcheck.resources import Simulation
+from tlaverify.models.modelcheck.simulation import draw_step, start_walk
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest
 from tlaverify.models.modelcheck.value_log import NotShared
-from tlaverify.models.modelcheck.workers import WaveWorkers, WorkBatch
+from tlaverify.models.modelcheck.workers import A, R, WorkBatch
 from tlaverify.models.states.problems import NotExplored
 
 _Origins: TypeAlias = dict[int, int]
@@ -35,8 +39,34 @@ MAX_SUBMITTED: Final = 3 * _MAX_WAVE
 """With only two waves, a worker was idle for a twentieth of the time, during the longer merges."""
 _CHUNKS: Final = 32
 _MIN_CHUNK: Final = 256
+_WALKS_PER_CHUNK: Final = 10
+"""By default these have a thousand steps, which take much longer than a task's way to a cluster."""
 _MAX_SUCCESSORS: Final = 200_000
 """A chunk with more new states is left to the checker, which watches its limits after each state."""
+
+
+class Agenda(NamedTuple):
+    """What is left to check, in terms that every copy of the model understands.
+
+    tests        the labels of the open tests of states and steps.
+    no_deadlock  whether each state must have a successor.
+    keep_edges   whether liveness is checked.
+    rejecting    the constraints that are known to have an effect.
+    """
+
+    tests: tuple[str, ...] = ()
+    no_deadlock: bool = False
+    keep_edges: bool = False
+    rejecting: frozenset[str] = frozenset()
+
+
+class ChunkWorkers(Protocol):
+    """Local processes, or a cluster.  See ``WaveWorkers``."""
+
+    def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None: ...
+    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]: ...
+    def results(self, batch: WorkBatch[A, R]) -> list[R]: ...
+    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]: ...
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,16 +74,20 @@ class Expectations:
     """What must hold in a wave.
 
     invariants   each tests many states at once; ``step_tests`` take pairs of states.
-    no_deadlock  whether each state must have a successor.
-    keep_edges   whether liveness is checked.
     """
 
     invariants: Sequence[BatchTest]
     step_tests: Sequence[BatchTest]
     constraints: _Constraints
     action_constraints: _Constraints
-    no_deadlock: bool
-    keep_edges: bool
+    agenda: Agenda
+
+
+class Walk(NamedTuple):
+    """The steps of a random behaviour: the index of each action, and the key after it."""
+
+    actions: list[int]
+    keys: list[int]
 
 
 class _Remarkable(Exception):
@@ -64,7 +98,7 @@ class Waves:
     """Adds waves to a graph, as long as the expectations stay the same."""
 
     def __init__(
-        self, space: StateSpace, graph: ExploredGraph, workers: WaveWorkers, expected: Expectations
+        self, space: StateSpace, graph: ExploredGraph, workers: ChunkWorkers, expected: Expectations
     ) -> None:
         self._space, self._graph, self._workers, self._expected = space, graph, workers, expected
         self._actions = len(space.instance.system.actions)
@@ -105,6 +139,46 @@ class Waves:
         for _ in keys:
             waiting.popleft()
         return True
+
+    def take_walks(self, simulation: Simulation, numbers: range) -> list[Walk | None]:
+        """The walks with these numbers; None for one that the checker must take itself."""
+        roots, chunks = self._graph.roots, []
+        for start in range(0, len(numbers), _WALKS_PER_CHUNK):
+            own = numbers[start : start + _WALKS_PER_CHUNK]
+            starts = [roots[start_walk(simulation.seed, number, len(roots))[1]] for number in own]
+            chunks.append((simulation, len(roots), own, starts))
+        return [*chain.from_iterable(self._workers.map(self._walk, chunks))]
+
+    def _walk(self, chunk: tuple[Simulation, int, range, list[int]]) -> list[Walk | None]:
+        simulation, roots, numbers, starts = chunk
+        walks: list[Walk | None] = []
+        for number, start in zip(numbers, starts, strict=True):
+            chance, _ = start_walk(simulation.seed, number, roots)
+            try:
+                walks.append(self._walk_from(start, simulation.depth, chance))
+            except (_Remarkable, NotExplored, RecursionError):
+                walks.append(None)
+        return walks
+
+    def _walk_from(self, key: int, depth: int, chance: Random) -> Walk:
+        walk = Walk([], [])
+        for _ in range(depth):
+            steps = self._space.transitions.steps(key)
+            if not steps and self._expected.agenda.no_deadlock:
+                raise _Remarkable
+            if (step := draw_step(key, steps, chance, self._accepts)) is None:
+                break
+            action, key = step
+            walk.actions.append(action)
+            walk.keys.append(key)
+        return walk
+
+    def _accepts(self, key: int, after: int) -> bool:
+        """Check a step and its second state.  Returns whether a walk may take it."""
+        if not all(holds([(key, after)]) for holds in self._expected.step_tests):
+            raise _Remarkable
+        is_allowed = self._allows(key, after, [])
+        return not self._test([after]) and is_allowed and after != key
 
     def _submit_tests(self, keys: list[int]) -> tuple[list[int], WorkBatch[Any, Any]]:
         return keys, self._workers.submit(self._test, _chunks(keys))
@@ -147,7 +221,7 @@ class Waves:
         # In this order, Ctrl-C can at worst cause states to be expanded twice.
         graph.queue.extend(keys)
         seen.update(zip(fingerprints, parents, strict=True))
-        if self._expected.keep_edges:
+        if self._expected.agenda.keep_edges:
             rows: list[Iterable[int]] = [row for *_, edges, _ in expansions for row in edges]
             if rejected:
                 rows = [filterfalse(rejected.__contains__, row) for row in rows]
@@ -189,7 +263,9 @@ class Waves:
         note = origins.setdefault
         for key in keys:
             steps = steps_of(key)
-            if (not steps and expected.no_deadlock) or len(origins) - before + len(pairs) > _MAX_SUCCESSORS:
+            if (not steps and expected.agenda.no_deadlock) or len(origins) - before + len(
+                pairs
+            ) > _MAX_SUCCESSORS:
                 raise _Remarkable
             for action, change in steps:
                 taken[action] += 1
@@ -201,12 +277,12 @@ class Waves:
                 steps = [step for step in steps if self._allows(key, key ^ step[1], outside)]
                 for action, change in steps:
                     note(key ^ change, origin + action)
-            if expected.keep_edges:
+            if expected.agenda.keep_edges:
                 edges.append((key, *{key ^ change: None for _, change in steps if change}))
             origin += actions
         if not all(holds(pairs) for holds in expected.step_tests):
             raise _Remarkable
-        per_step = len(expected.step_tests) + (2 if expected.keep_edges else 1)
+        per_step = len(expected.step_tests) + (2 if expected.agenda.keep_edges else 1)
         charge(Operation.TRANSITION, sum(taken) * per_step + 8 * len(keys))
         new = len(origins) - before
         return last_items(origins, new), last_items(origins.values(), new), taken, edges, outside
@@ -237,10 +313,41 @@ class Waves:
 
     def _require_known(self, constraint: str) -> None:
         """The checker records which constraints have an effect."""
-        if constraint not in self._graph.rejected:
+        if constraint not in self._expected.agenda.rejecting:
             raise _Remarkable
 
 
 def _chunks(keys: list[int]) -> list[list[int]]:
     size = max(len(keys) // _CHUNKS, min(_MIN_CHUNK, len(keys) // 4), 1)
     return [keys[start : start + size] for start in range(0, len(keys), size)]
+
+
+def _in_list(keys: list[int], change: KeyChange) -> list[int]:
+    return change(keys)
+
+
+def _in_last_part(chunk: tuple[Any, ...], change: KeyChange) -> tuple[Any, ...]:
+    return *chunk[:-1], change(chunk[-1])
+
+
+def _in_expansion(expansion: _Expansion, change: KeyChange) -> _Expansion:
+    found, origins, taken, edges, outside = expansion
+    return change(found), origins, taken, [tuple(change(row)) for row in edges], change(outside)
+
+
+def _in_walks(walks: list[Walk | None], change: KeyChange) -> list[Walk | None]:
+    return [walk and Walk(walk.actions, change(walk.keys)) for walk in walks]
+
+
+class KeyPlaces(NamedTuple):
+    chunk: MapKeys
+    result: MapKeys
+
+
+KEYS_IN: Final = {
+    "_expand": KeyPlaces(_in_last_part, _in_expansion),
+    "_fingerprints": KeyPlaces(_in_list, _in_list),
+    "_test": KeyPlaces(_in_list, _in_list),
+    "_walk": KeyPlaces(_in_last_part, _in_walks),
+}
+"""For each method of ``Waves`` that a cluster runs, where its argument and its result have keys."""

@@ -13,14 +13,18 @@ from __future__ import annotations
 import logging
 import pickle
 import queue
+import threading
 import time
-from collections.abc import Iterable, Iterator
+import warnings
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from concurrent.futures import Future, wait
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, Final
 
 from tlaverify.solvers.pool import Death, WorkerJob
 from tlaverify.solvers.schedule.identity import versions
-from tlaverify.solvers.schedule.node import VersionMismatch, prove_here, versions_here
+from tlaverify.solvers.schedule.node import VersionMismatch, call_here, prove_here, versions_here
 from tlaverify.solvers.schedule.tools import Plan
 
 _CONNECT_SECONDS: Final = 15.0
@@ -92,6 +96,35 @@ class ClusterPool:
             flight.future.cancel()
         self._flights.clear()
         self._client.close(timeout=2)
+
+    def submit(self, function: Callable[[Any], Any], arguments: Sequence[Any], priority: int) -> list[Any]:
+        """Start a call for each argument.  Returns the futures for ``gather``.  Raises ClusterProblem."""
+        call, pickled = partial(call_here, versions(), function), [*map(pickle.dumps, arguments)]
+        try:
+            with warnings.catch_warnings(action="ignore"):  # Dask advises against large arguments
+                return list(self._client.map(call, pickled, pure=False, priority=priority))
+        except Exception as problem:
+            raise ClusterProblem(f"the cluster is not responding: {problem}") from None
+
+    def gather(self, futures: list[Any], waiting: Callable[[], None]) -> list[Any]:
+        """The results.  Dask repeats the calls of a lost worker.  Raises ClusterProblem.
+
+        waiting  is called now and then.
+        """
+        # The wait has its own thread, because a result may be lost with its worker even after it is ready.
+        outcome: Future[list[bytes]] = Future()
+        threading.Thread(target=self._fetch, args=(futures, outcome), daemon=True).start()
+        while not wait([outcome], _POLL_INTERVAL_S).done:
+            waiting()
+            if self._is_lost():
+                raise ClusterProblem("the cluster has no worker left")
+        return [*map(pickle.loads, outcome.result())]
+
+    def _fetch(self, futures: list[Any], outcome: Future[list[bytes]]) -> None:
+        try:
+            outcome.set_result(self._client.gather(futures))
+        except BaseException as problem:  # asyncio's CancelledError is no Exception
+            outcome.set_exception(ClusterProblem(str(problem) or type(problem).__name__))
 
     def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
         """Run all ``jobs``; yield each when it has ended."""
@@ -181,18 +214,22 @@ class ClusterPool:
             return True
         return not self._send(job, flight.refusals + 1, fit)
 
-    def _give_up_lost(self) -> Iterator[WorkerJob]:
-        """End the jobs in flight if the scheduler or all workers have been gone for too long."""
+    def _is_lost(self) -> bool:
+        """Whether the scheduler or all workers have been gone for too long."""
         try:
             alive = self._client.status == "running" and bool(self._workers())
         except Exception:
             alive = False
         if alive:
             self._bereft = None
-            return
+            return False
         now = time.monotonic()
         self._bereft = now if self._bereft is None else self._bereft
-        if now - self._bereft < _CLUSTER_TIMEOUT_S:
+        return now - self._bereft >= _CLUSTER_TIMEOUT_S
+
+    def _give_up_lost(self) -> Iterator[WorkerJob]:
+        """End the jobs in flight if the cluster is lost."""
+        if not self._is_lost():
             return
         for flight in list(self._flights.values()):
             del self._flights[flight.future.key]

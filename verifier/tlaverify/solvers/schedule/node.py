@@ -6,8 +6,9 @@ import hashlib
 import multiprocessing
 import pickle
 import threading
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Final, cast
+from typing import Any, Final, cast
 
 from tlaverify.solvers.pool import Pool
 from tlaverify.solvers.schedule.identity import versions
@@ -35,6 +36,13 @@ _LOCK: Final = threading.Lock()
 
 def versions_here() -> Versions:
     return versions()
+
+
+def call_here(expected: Versions, function: Callable[[Any], Any], argument: bytes) -> bytes:
+    """Call a function with a pickled argument, and pickle its result.  Dask would walk through both."""
+    if versions() != expected:
+        raise ValueError("a worker has different versions")
+    return pickle.dumps(function(pickle.loads(argument)))
 
 
 def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | VersionMismatch:

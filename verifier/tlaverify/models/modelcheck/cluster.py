@@ -1,0 +1,131 @@
+"""Compute the chunks of waves on other machines (ADR 083).
+
+Each task carries all that it needs, so any machine can take it, or repeat it.  As with local workers, this
+process computes whatever they do not deliver, and only it reports findings.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, Final, NamedTuple, TypeVar
+from uuid import uuid4
+
+from tlaverify.models.modelcheck.parcels import Parcel, Parcels
+from tlaverify.models.modelcheck.resources import Cluster
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda
+from tlaverify.models.modelcheck.workers import WorkBatch
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Notes
+
+A = TypeVar("A")
+R = TypeVar("R")
+
+
+class ChunkTask(NamedTuple):
+    """A call of the method ``function`` of ``Waves``.
+
+    first   the state with which the layout has begun.
+    series  identifies the ``Waves``, which number their waves from 1.
+    """
+
+    first: State
+    series: str
+    agenda: Agenda
+    function: str
+    chunk: Parcel
+
+
+class ChunkResult(NamedTuple):
+    result: Parcel
+    notes: Notes
+
+
+@dataclass(frozen=True, slots=True)
+class RemoteModel:
+    """How to explore a model elsewhere.
+
+    compute  runs there.  It returns None if the chunk needs a closer look, and raises if it has no model.
+    warn     gets the reason why this process goes on alone.
+    """
+
+    connect: Callable[[], Cluster]
+    compute: Callable[[ChunkTask], ChunkResult | None]
+    warn: Callable[[str], None]
+
+
+class ClusterWorkers:
+    """Stands in for ``WaveWorkers``.  ``pulse`` is called during each wait."""
+
+    def __init__(self, model: RemoteModel, space: StateSpace, pulse: Callable[[], None]) -> None:
+        self._model, self._space, self._pulse = model, space, pulse
+        self._parcels: Final = Parcels(space.layout)
+        self._cluster: Cluster | None = None
+        self._series, self._agenda = "", Agenda()
+        self._futures: dict[int, list[Any]] = {}
+        self._submitted = 0
+        self.is_usable = True
+
+    def begin(self, agenda: Agenda) -> None:
+        """Prepare for new ``Waves``.  Raises a ValueError if the cluster cannot be used from the start."""
+        self._series, self._agenda = uuid4().hex, agenda
+        try:
+            self._cluster = self._cluster or self._model.connect()
+        except ValueError as problem:
+            if not self._submitted:
+                raise
+            self._give_up(problem)
+
+    def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
+        """The cluster's workers run already."""
+
+    def stop(self) -> None:
+        self._futures.clear()  # Dask cancels a task when its last future is gone
+
+    def close(self) -> None:
+        self.stop()
+        cluster, self._cluster = self._cluster, None
+        if cluster is not None:
+            cluster.close()
+
+    def _give_up(self, problem: Exception) -> None:
+        self.is_usable = False
+        self._model.warn(str(problem))
+        self.close()
+
+    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
+        """The function's result for each chunk.  These go before the waves that were submitted ahead."""
+        return self.results(self.submit(function, chunks, urgent=True))
+
+    def submit(
+        self, function: Callable[[A], R], chunks: Sequence[A], urgent: bool = False
+    ) -> WorkBatch[A, R]:
+        self._submitted += 1
+        if self._cluster is not None and chunks:
+            name, first = function.__name__, self._space.state(0)
+            parcels = [self._parcels.pack(chunk, KEYS_IN[name].chunk) for chunk in chunks]
+            tasks = [ChunkTask(first, self._series, self._agenda, name, parcel) for parcel in parcels]
+            try:
+                priority = 0 if urgent else -self._submitted
+                self._futures[self._submitted] = self._cluster.submit(self._model.compute, tasks, priority)
+            except ValueError as problem:
+                self._give_up(problem)
+        return WorkBatch(function, chunks, self._submitted, in_order=True)
+
+    def results(self, batch: WorkBatch[A, R]) -> list[R]:
+        replies: list[ChunkResult | None] = [None] * len(batch.chunks)
+        if self._cluster is not None and (futures := self._futures.pop(batch.number, None)):
+            try:
+                replies = self._cluster.gather(futures, self._pulse)
+            except ValueError as problem:
+                self._give_up(problem)
+        results = []
+        for chunk, reply in zip(batch.chunks, replies, strict=True):
+            if reply is None:
+                results.append(batch.function(chunk))
+            else:
+                self._space.instance.note_all(reply.notes)
+                results.append(self._parcels.unpack(reply.result, KEYS_IN[batch.function.__name__].result))
+            self._pulse()
+        return results
