@@ -4,8 +4,10 @@
 
 ``models/large.tsv`` lists the models.  The checkout of OWNER/NAME is CHECKOUTS/OWNER+NAME.  FILE keeps TLC's
 figures for the next run.  With ``--small``, both tools finish each model with smaller constants, and the exit
-code is 1 unless they have the same verdicts and numbers of states.  ``--cluster`` prints the shares of the main
-process and of the scheduler in the CPU time, and how many workers the busier of them can feed.
+code is 1 unless they have the same verdicts and numbers of states.
+
+``--cluster ADDRESS`` prints the CPU seconds of one job, and of the main process, the scheduler and the
+workers for the same states.  Then follow the main process's share, and the gain that these allow on 32 cores.
 """
 
 from __future__ import annotations
@@ -26,7 +28,15 @@ from typing import NamedTuple
 import psutil
 from public_models import ask_tlc, ask_verify, judge
 
-_WARM_UP_SECONDS = 8
+from tlaverify.check.ledger.coverage import ConfiguredModel
+from tlaverify.check.session.find_model import resources_of
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.states.tlc.record import ModelRecord
+
+_WARM_UP_STATES = 8_000
 
 
 class Progress(NamedTuple):
@@ -38,7 +48,7 @@ def _run_for(seconds: int, command: list[str], folder: Path, count: str) -> Prog
     """Stop the command after so much CPU time.  The pattern ``count`` finds the states in its output."""
     with tempfile.TemporaryFile("w+") as output:
         process = psutil.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
-        while _cpu_seconds(process) < seconds and process.status() != psutil.STATUS_ZOMBIE:
+        while sum(process.cpu_times()[:2]) < seconds and process.status() != psutil.STATUS_ZOMBIE:
             time.sleep(0.1)
         process.terminate()
         usage = os.wait4(process.pid, 0)[2]
@@ -75,34 +85,32 @@ def run_verify(module: Path, config: Path, seconds: int) -> Progress:
     return _run_for(seconds, _verify_command(module, config), module.parent, r"(?:first|all) (\d+) states")
 
 
-def measure_share(module: Path, config: Path, seconds: int) -> None:
-    """Print how the CPU time is divided while two Dask workers use so many seconds, after their start."""
-    from distributed import LocalCluster
+def measure_share(module: Path, config: Path, address: str, seconds: int) -> None:
+    """Let one job explore for so many seconds, and the cluster as many states.  Neither start counts."""
+    from distributed import Client
 
-    with LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as cluster:
-        workers = [psutil.Process(worker.pid) for worker in cluster.workers.values()]
-        command = [*_verify_command(module, config), "--cluster", cluster.scheduler_address]
-        main = psutil.Popen(command, cwd=module.parent, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    def start(cluster: str) -> Exploration:
+        resources = resources_of(1, 0, cluster)
+        model = ConfiguredModel(Workspace(), config, (), resources, overrides=ModelRecord(deadlock=False))
+        model.exploration.explore(_WARM_UP_STATES, parallel=True)
+        return model.exploration
 
-        def read_after(duration: float) -> list[float]:
-            end = _cpu_seconds(*workers) + duration
-            while _cpu_seconds(*workers) < end and main.poll() is None:
-                time.sleep(0.2)
-            return [_cpu_seconds(main), time.process_time(), _cpu_seconds(*workers)]
+    def read_clocks() -> list[float]:
+        workers = sum(client.run(time.process_time).values())
+        return [time.process_time(), client.run_on_scheduler(time.process_time), workers]
 
-        before = read_after(_WARM_UP_SECONDS)
-        own, scheduler, others = map(sub, read_after(seconds), before)
-        main.kill()
-        main.wait()
-    share, gain = own / (own + scheduler + others), min(30, others / max(own, scheduler))
-    print(
-        f"| {module.stem} | {share:.0%} | {scheduler / (own + scheduler + others):.0%} | {gain:.1f} |",
-        flush=True,
-    )
-
-
-def _cpu_seconds(*processes: psutil.Process) -> float:
-    return sum(sum(process.cpu_times()[:2]) for process in processes)
+    alone, begin = start(""), time.process_time()
+    while (one_job := time.process_time() - begin) < seconds:
+        alone.explore(alone.coverage.states * 3 // 2, parallel=True)
+    with Client(address) as client:
+        shared, before = start(address), read_clocks()
+        shared.explore(alone.coverage.states, parallel=True)
+        main, scheduler, workers = map(sub, read_clocks(), before)
+    if shared.coverage != alone.coverage or shared.warnings != alone.warnings:
+        sys.exit(f"the cluster has another result: {shared.coverage} {shared.warnings}")
+    share, gain = main / (main + scheduler + workers), one_job / max(main, scheduler, workers / 30)
+    times = " | ".join(f"{spent:.1f}" for spent in (one_job, main, scheduler, workers))
+    print(f"| {module.stem} | {times} | {share:.0%} | {gain:.1f} |", flush=True)
 
 
 def compare_small(module: Path, config: Path, constants: str, class_path: str, seconds: int) -> bool:
@@ -129,7 +137,7 @@ def main() -> int:
     parser.add_argument("--answers", type=Path)
     parser.add_argument("--only", default="")
     parser.add_argument("--small", action="store_true")
-    parser.add_argument("--cluster", action="store_true")
+    parser.add_argument("--cluster", metavar="ADDRESS")
     given = parser.parse_args()
     known = json.loads(given.answers.read_bytes()) if given.answers and given.answers.exists() else {}
     ratios, agree = [], True
@@ -140,7 +148,7 @@ def main() -> int:
         top = given.checkouts.resolve() / repository.replace("/", "+")
         model = top / module, top / config
         if given.cluster:
-            measure_share(*model, given.seconds)
+            measure_share(*model, given.cluster, given.seconds)
             continue
         if given.small:
             agree &= compare_small(*model, constants, given.class_path, given.seconds)
@@ -159,4 +167,6 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    more_recursion()
+    with rarely_collected():
+        sys.exit(main())

@@ -28,6 +28,9 @@ Never == seen # {}
 Early == \A p \in P : at[p].x < 2
 Late == Cardinality(seen) < 4
 Still == [][\A p \in P : at'[p].y < 3]_at
+Fair == Init /\ [][Next]_<<at, seen>> /\ WF_at(Next)
+Ends == <>[](Cardinality(seen) = 3)
+Full == <>[](Cardinality(seen) = 4)
 Swap == Permutations(P)
 Seen == <<at, Cardinality(seen)>>"""
 BASE = "INIT Init NEXT Next CONSTANT P = {a, b} INVARIANT Typed "
@@ -57,7 +60,13 @@ def fail_at_write(folder: Folder, number: int, error: BaseException, flags: str 
 @pytest.mark.parametrize("on_disk", [False, True])
 @pytest.mark.parametrize(
     "configuration",
-    [PASSING, BASE + "Never Early Late PROPERTY Still", BASE + "Late SYMMETRY Swap VIEW Seen"],
+    [
+        PASSING,
+        BASE + "Never Early Late PROPERTY Still",
+        BASE + "Late SYMMETRY Swap VIEW Seen",
+        PASSING + " PROPERTY Ends",
+        PASSING.replace("INIT Init NEXT Next", "SPECIFICATION Fair") + " PROPERTY Ends Full",
+    ],
 )
 def test_a_run_that_is_resumed_twice(
     folder: Folder, monkeypatch: pytest.MonkeyPatch, configuration: str, on_disk: bool
@@ -68,6 +77,7 @@ def test_a_run_that_is_resumed_twice(
         monkeypatch.setattr(MemoryWatch, "is_tight", True)
         monkeypatch.setattr(checker, "_MIN_SPILL", 1000)
         monkeypatch.setattr(disk, "_KEYS_PER_BLOCK", 50)
+        monkeypatch.setattr(disk, "_MIN_VALUES", 2)
     assert fail_at_write(folder, 6, KeyboardInterrupt()) != 0
     assert fail_at_write(folder, 8, KeyboardInterrupt(), "-j2") != 0
     assert folder.verify(CHECK) == code

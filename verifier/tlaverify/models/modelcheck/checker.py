@@ -19,6 +19,7 @@ from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, Unusable
 from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked
 from tlaverify.models.modelcheck.cluster import RemoteModel
+from tlaverify.models.modelcheck.disk import DiskValues
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -250,6 +251,7 @@ class ModelChecker:
             if check in self._live_coverage and check in self._checks.liveness:
                 self._live_coverage[check] = replace(self._live_coverage[check], complete=False)
                 del self._checks.liveness[check]
+                self._checkpoints = None  # the graph may lack edges from now on
 
     @contextmanager
     def _limited(self, states: int, iterations: int = ITERATIONS_PER_STATE) -> Iterator[None]:
@@ -279,7 +281,7 @@ class ModelChecker:
         A search that the states alone do not determine has no checkpoints.  Raises UnusableCheckpoint.
         """
         instance = self.model.instance
-        if self.error or self._checks.liveness or self.reads_run or instance.has_random_steps:
+        if self.error or self.reads_run or instance.has_random_steps:
             return
 
         def between() -> None:
@@ -306,6 +308,8 @@ class ModelChecker:
         if is_full:
             self.out_of_memory = "moving states to the disk was interrupted"  # that may lose some of them
             self._graph.spill()
+            self._traversal.end_waves()  # the workers' log holds on to values
+            DiskValues.flush(self._space.layout)
             self.out_of_memory = ""
 
     def explore(
@@ -399,10 +403,7 @@ class ModelChecker:
                     check, NotExplored(f"the evaluator does not confirm the lasso found: {why}")
                 )
             else:
-                assert check.formula is not None
-                self._checks.violate(
-                    check, self._checks.violation(lasso.keys, check.formula, loop=lasso.loop)
-                )
+                self._checks.report_lasso(check, [*lasso.keys], lasso.loop)
 
     def _require_values(self, check: Check) -> None:
         """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""

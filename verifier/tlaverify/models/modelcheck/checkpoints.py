@@ -27,7 +27,8 @@ class _Increment(NamedTuple):
     parts    the records of a ``ValueTable``.  ``first`` is the position of the first state in it.
     values   for each new value, in the order of the codes: the name of its cell, and its position.
     queued   the new states that are still in the queue, which has ``waiting`` states in all.
-    checks   ``Checks.summary``, which the ``incidents`` must bring about again.
+    edges    the new rows of ``NumberedEdges``, with the keys that they have ``numbered``.
+    checks   ``Checks.summary``, which the ``incidents`` and ``lassos`` must bring about again.
     """
 
     parts: list[tuple[int, Any]]
@@ -37,6 +38,8 @@ class _Increment(NamedTuple):
     states: list[int]
     parents: list[int | None]
     queued: list[int]
+    numbered: list[int]
+    edges: list[tuple[int, ...]]
     waiting: int
     newest: int | None
     taken: dict[int, int]
@@ -45,16 +48,18 @@ class _Increment(NamedTuple):
     notes: dict[str, Any]
     environment: str
     incidents: list[Incident]
+    lassos: dict[str, tuple[list[int], int]]
     checks: str
 
 
 class Checkpoints:
-    """The checkpoints of a search without liveness.  Create this before the first state is encoded."""
+    """The checkpoints of a search.  Create this before the first state is encoded."""
 
     def __init__(self, file: CheckpointFile, space: StateSpace, graph: ExploredGraph, checks: Checks) -> None:
         self._file, self._space, self._graph, self._checks = file, space, graph, checks
         self._journal: Final = space.layout.start_journal()
         self._saved_states, self._saved_at = 0, time.monotonic()
+        self._saved_numbers = self._saved_edges = 0
 
     @property
     def is_due(self) -> bool:
@@ -78,6 +83,8 @@ class Checkpoints:
             states=last_items(parents, new),
             parents=last_items(parents.values(), new),
             queued=last_items(queue, new),
+            numbered=last_items(graph.edges.numbers, len(graph.edges.numbers) - self._saved_numbers),
+            edges=last_items(graph.edges.following.values(), len(graph.edges.following) - self._saved_edges),
             waiting=len(graph.queue),
             newest=graph.newest,
             taken=dict(graph.taken),
@@ -86,6 +93,7 @@ class Checkpoints:
             notes=notes._asdict() | {"files": {str(path): state for path, state in notes.files.items()}},
             environment=environment_digest() if notes.reads_environment else "",
             incidents=self._checks.incidents,
+            lassos=self._checks.lassos,
             checks=self._checks.summary(),
         )
         try:
@@ -96,8 +104,13 @@ class Checkpoints:
             problem = f"cannot write the checkpoint {self._file.path}: {error.strerror}"
             raise MemoryLimit(f"{problem}; fix that and run the command again, or use --no-cache") from None
         self._journal.clear()
-        self._saved_states, self._saved_at = len(graph.parents), time.monotonic()
+        self._mark_saved()
         return True
+
+    def _mark_saved(self) -> None:
+        graph = self._graph
+        self._saved_states, self._saved_at = len(graph.parents), time.monotonic()
+        self._saved_numbers, self._saved_edges = len(graph.edges.numbers), len(graph.edges.following)
 
     def restore(self, between: Callable[[], None]) -> None:
         """Load the file into the empty graph.  After UnusableCheckpoint, the search is of no further use.
@@ -112,10 +125,15 @@ class Checkpoints:
             self._restore_graph(increment)
             self._checks.replay(increment.incidents[replayed:])
             self._checks.incidents, replayed = increment.incidents, len(increment.incidents)
+            for check in [check for check in self._checks.liveness if check.name in increment.lassos]:
+                self._checks.report_lasso(check, *increment.lassos[check.name])
             if self._checks.summary() != increment.checks:
                 raise UnusableCheckpoint("its findings cannot be reproduced")
             between()
-        self._saved_states, self._saved_at = len(self._graph.parents), time.monotonic()
+        expanded = len(self._graph.parents) - len(self._graph.queue)
+        if self._checks.liveness and len(self._graph.edges.following) != expanded:
+            raise UnusableCheckpoint("it lacks the steps that a liveness property needs")
+        self._mark_saved()
 
     def _restore_notes(self, increment: _Increment) -> None:
         files = {Path(path): state for path, state in increment.notes["files"].items()}
@@ -143,6 +161,7 @@ class Checkpoints:
         graph.queue.extend(increment.queued)
         for _ in range(len(graph.queue) - increment.waiting):
             graph.queue.popleft()
+        graph.edges.restore(increment.numbered, increment.edges)
         graph.newest, graph.rejected = increment.newest, increment.rejected
         graph.taken, graph.found = Counter(increment.taken), Counter(increment.found)
         graph.is_started = True

@@ -97,6 +97,8 @@ class Checks:
         self.incomplete = ""
         """Why successors are missing although the exploration goes on."""
         self.incidents: list[Incident] = []
+        self.lassos: dict[str, tuple[list[int], int]] = {}
+        """For the name of each violated property, the keys of its lasso and the start of the loop."""
 
     def add(self, check: Check) -> None:
         self.open[check] = None
@@ -269,6 +271,11 @@ class Checks:
         self._report(
             check, Finding(status, self._coverage(), violation, reason, failed=not violation.certain)
         )
+
+    def report_lasso(self, check: Check, keys: list[int], loop: int) -> None:
+        assert check.formula is not None
+        self.lassos[check.name] = keys, loop
+        self.violate(check, self.violation(keys, check.formula, loop=loop))
 
     def _report(self, check: Check, finding: Finding) -> None:
         self._reported = True

@@ -1,6 +1,6 @@
-"""The known states and the queue of a search that has outgrown the memory (ADR 069).
+"""The known states, the queue and the values of a search that has outgrown the memory (ADR 069).
 
-Both keep their newest entries in memory, and the others in a temporary SQLite database.  Keys are stored in
+All keep their newest entries in memory, and the others in a temporary SQLite database.  Keys are stored in
 full, so no two states can collide.  All methods raise sqlite3.Error.
 """
 
@@ -8,11 +8,18 @@ from __future__ import annotations
 
 import marshal
 import sqlite3
+from array import array
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Final
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any, Final
+
+from tlaverify.models.evaluate.values import Function, Value
+from tlaverify.models.states.cells import Memo, StateCell, StateLayout
 
 _KEYS_PER_BLOCK: Final = 20_000
+_MIN_VALUES: Final = 20_000
+"""A cell with fewer values takes little memory, and each of them is needed often."""
+_FORMS: Final = (frozenset, tuple, Function)
 
 
 def _open_table(definition: str) -> sqlite3.Connection:
@@ -113,3 +120,61 @@ class DiskQueue:
         for number in self._blocks:
             yield from self._read(number)
         yield from self.recent
+
+
+class DiskValues:
+    """The ``Archive`` of a layout.  A history, or a set of messages, is new in almost every state.
+
+    Their elements are far fewer.  These stay in memory, and a value is stored as the list of their numbers.
+    """
+
+    def __init__(self) -> None:
+        columns = "cell, code BLOB, value BLOB, PRIMARY KEY (cell, code), UNIQUE (cell, value)"
+        self._database: Final = _open_table(f"cells ({columns}) WITHOUT ROWID")
+        self._elements: Final[list[Value]] = []
+        self._numbers: Final = Memo(self._add_element)
+        self._archived: Final[set[StateCell]] = set()
+
+    @staticmethod
+    def flush(layout: StateLayout) -> None:
+        """Move the values of the large cells to the disk.  No fork may use the layout afterwards."""
+        for cell in layout.cells:
+            if max(len(cell.values), len(cell.codes)) >= _MIN_VALUES:
+                values = {c: value for c, value in cell.values.items() if c and type(value) in _FORMS}
+                if values:
+                    archive = layout.archive if isinstance(layout.archive, DiskValues) else DiskValues()
+                    layout.archive = archive
+                    archive._move(cell, values)
+
+    def _move(self, cell: StateCell, values: Mapping[int, Value]) -> None:
+        rows = ((cell.index, _to_bytes(code), self._encode(value)) for code, value in values.items())
+        self._database.executemany("INSERT OR IGNORE INTO cells VALUES (?, ?, ?)", rows)
+        self._archived.add(cell)
+        for code in values:
+            del cell.values[code]
+        for value in [value for value, code in cell.codes.items() if code not in cell.values]:
+            del cell.codes[value]
+
+    def _add_element(self, element: Value) -> int:
+        self._elements.append(element)
+        return len(self._elements) - 1
+
+    def _encode(self, value: Any) -> bytes:
+        """Equal values get equal bytes, and different values different ones."""
+        numbers = map(self._numbers.__getitem__, value.items() if type(value) is Function else value)
+        ordered = numbers if type(value) is tuple else sorted(numbers)
+        return array("I", [_FORMS.index(type(value)), *ordered]).tobytes()
+
+    def find_code(self, cell: StateCell, value: Value) -> int | None:
+        if cell not in self._archived or type(value) not in _FORMS:
+            return None
+        query = "SELECT code FROM cells WHERE cell = ? AND value = ?"
+        row = self._database.execute(query, (cell.index, self._encode(value))).fetchone()
+        return None if row is None else int.from_bytes(row[0])
+
+    def find_value(self, cell: StateCell, code: int) -> Value:
+        query = "SELECT value FROM cells WHERE cell = ? AND code = ?"
+        (stored,) = self._database.execute(query, (cell.index, _to_bytes(code))).fetchone()
+        form, *numbers = array("I", stored)
+        build: Callable[[Any], Value] = _FORMS[form]
+        return build(map(self._elements.__getitem__, numbers))

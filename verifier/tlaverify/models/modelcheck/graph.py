@@ -41,6 +41,12 @@ class NumberedEdges:
             numbered = tuple(map(number, row))
             self.following[numbered[0]] = numbered
 
+    def restore(self, keys: Iterable[int], rows: Iterable[tuple[int, ...]]) -> None:
+        """Give the next numbers to new keys, and add rows that have numbers already."""
+        for key in keys:
+            self.numbers.__missing__(key)
+        self.following.update((row[0], row) for row in rows)
+
     def add_step(self, key: int, after: int) -> None:
         """Record a single step.  Both of its states count as expanded."""
         source, target = self.numbers[key], self.numbers[after]

@@ -124,6 +124,8 @@ class Traversal:
 
     def jobs(self, parallel: bool) -> int:
         """The number of processes that are worth starting now."""
+        if self._space.layout.archive is not None:  # a database cannot be shared through a fork
+            return 1
         return self._resources.jobs if parallel and self.is_wide else 1
 
     def advance(self, limit: int, parallel: bool) -> None:

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from operator import getitem
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final, Protocol, TypeAlias, TypeVar
 
 from tlaverify.models.evaluate.values import Function, Value, pairs, to_text
 
@@ -73,12 +73,13 @@ class StatePart:
 class StateCell(StatePart):
     """A part that is not split.  Its first value has the code 0.  Its name is the same in every run."""
 
-    __slots__ = ("index", "name")
+    __slots__ = ("index", "name", "newest")
 
     def __init__(self, layout: StateLayout, name: str, domains: CellSet = 0) -> None:
         self.index, self.name = len(layout.cells), name
         self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
-        self.values, self.codes, self.entries = {}, _Codes(layout, self), {}
+        self.values, self.codes, self.entries = _Values(layout, self), _Codes(layout, self), {}
+        self.newest = 0
         layout.cells.append(self)
 
 
@@ -91,7 +92,32 @@ class _Codes(dict[Any, int]):
         self._layout, self._cell = layout, cell
 
     def __missing__(self, value: Value) -> int:
+        archive = self._layout.archive
+        if archive is not None and (code := archive.find_code(self._cell, value)) is not None:
+            self[value] = code
+            return code
         return self._layout.on_new(self._cell, value)
+
+
+class _Values(dict[int, Any]):
+    """The values of a cell.  One that has left the memory comes back when it is looked up."""
+
+    __slots__ = ("_cell", "_layout")
+
+    def __init__(self, layout: StateLayout, cell: StateCell) -> None:
+        self._layout, self._cell = layout, cell
+
+    def __missing__(self, code: int) -> Value:
+        assert self._layout.archive is not None
+        value = self[code] = self._layout.archive.find_value(self._cell, code)
+        return value
+
+
+class Archive(Protocol):
+    """Holds values that were removed from the tables of their cells."""
+
+    def find_code(self, cell: StateCell, value: Value) -> int | None: ...
+    def find_value(self, cell: StateCell, code: int) -> Value: ...
 
 
 class SplitFunction(StatePart):
@@ -145,6 +171,7 @@ class StateLayout:
         self.projections: Final = Memo(self._project)
         self.on_new: Callable[[StateCell, Value], int] = self.add_new
         """Gives a new value its code.  Processes that share the layout must agree on the order."""
+        self.archive: Archive | None = None
         self.stored = 0
         """The number of elements in all stored values, as a measure of the memory that they take."""
         self._journal: list[tuple[StateCell, Value]] | None = None
@@ -168,18 +195,19 @@ class StateLayout:
         return self._wanted.setdefault(tuple(indices), Projection(0, 0))
 
     def add(self, cell: StateCell, value: Any) -> int:
-        """The code of a value; the next free one if the value is new."""
+        """The code of a value; the next free one if the value is new.  It must not be in the archive."""
         return cell.codes[value] if value in cell.codes else self.add_new(cell, value)
 
     def add_new(self, cell: StateCell, value: Any) -> int:
         """Like ``add``, for a value that has no code.  Each lookup would hash a long sequence again."""
         code, mask = 0, cell.field.mask
         if cell.values:  # count up within the bits of the mask
-            code = (next(reversed(cell.values)) | ~mask) + 1 & mask or self._widen(cell)
+            code = (cell.newest | ~mask) + 1 & mask or self._widen(cell)
         if not cell.domains.cells:
             self._note(value)
         if type(value) in (frozenset, tuple, Function):
             self.stored += len(value)
+        cell.newest = code
         cell.values[code] = value
         cell.codes[value] = code
         if self._journal is not None:
