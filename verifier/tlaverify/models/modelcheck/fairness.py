@@ -13,7 +13,7 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.term import Bind, Binder, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
@@ -35,15 +35,15 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
     """Whether, in one of the states, an action under WF or SF is enabled although Next forbids its steps."""
     system, definitions = instance.system, instance.own_definitions
 
-    def is_allowed(formula: Term) -> Term:
+    def is_allowed(formula: Term, around: tuple[Bound, ...] = ()) -> Term:
         inner = unfold_head(formula, definitions)
-        if not inner.free and looks_machine_closed(instance, [inner]):
+        if looks_machine_closed(instance, [inner], around):
             return builtin("TRUE")  # each test compiles all of Next again
         if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
             bounds, body = open_bind(inner)
-            return forall(bounds, is_allowed(body))
+            return forall(bounds, is_allowed(body, (*around, *bounds)))
         if is_builtin(inner, "/\\"):
-            return builtin("/\\", *map(is_allowed, inner.args))
+            return builtin("/\\", *(is_allowed(part, around) for part in inner.args))
         if not is_builtin_of(inner, ("WF_", "SF_")):
             return builtin("TRUE")
         step = builtin("<<>>_", inner.args[1], inner.args[0])

@@ -35,18 +35,24 @@ _GroundCall: TypeAlias = "tuple[Symbol, Value]"
 _MAX_ARGUMENTS: Final = 100
 
 
-def looks_machine_closed(instance: Instance, formulas: Sequence[Term] | None = None) -> bool:
+def looks_machine_closed(
+    instance: Instance, formulas: Sequence[Term] | None = None, outer: tuple[Bound, ...] = ()
+) -> bool:
     """Whether all formulas are WF and SF of actions that Next lists with the same arguments.
 
     formulas  by default, the temporal conjuncts of the specification.
+    outer     the quantifiers around the formulas.
     """
     system, definitions = instance.system, instance.own_definitions
     listed = {_closed_form(action, ()) for action in disjuncts(system.next, definitions, system.place)}
 
     def is_listed(action: Term, around: tuple[Bound, ...]) -> bool:
+        if _closed_form(Action("", (), action, system.place), around) in listed:
+            return True  # ``disjuncts`` would open this call, although it stays closed inside Next
         return all(_closed_form(a, around) in listed for a in disjuncts(action, definitions, system.place))
 
     def is_closed(action: Term, around: tuple[Bound, ...]) -> bool:
+        around = (*outer, *around)
         if any(bound.domain and variables_in(bound.domain, definitions) for bound in around):
             return False  # fairness ranges over the set's first value, but Next over its present one
         # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
