@@ -146,7 +146,8 @@ def _start_method() -> str:
 @contextlib.contextmanager
 def _without_main_module() -> Iterator[None]:
     # spawn runs the parent's main script again in the child, so that functions defined there can be found.
-    # The workers need none of them.  So this would only cost time, and force callers to add a __main__ guard.
+    # The workers need none of them.  This is not for speed: a caller's script without a __main__ guard would
+    # start workers again in each child, and fail.
     with _STARTING:
         main = sys.modules["__main__"]
         blank = types.ModuleType("__main__")

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.garbage import settled, uncollected
+from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.term import Apply, Kind
 from tlaverify.language.semantics.load import KnownModules, library_modules, load_module
 from tlaverify.language.semantics.printing import show
@@ -304,9 +304,8 @@ def test_reading_leaves_no_garbage_in_cycles(tmp_path: Path) -> None:
         assert sum(len(t.obligations) for t in made[0]) == 2 * theorems
         return found
 
-    with settled():  # what other tests have left behind would take seconds to look through, each time
-        # the least of several: what runs beside the test may leave garbage, too
-        assert min(leaves(40) for _ in range(4)) == min(leaves(10) for _ in range(4))
+    # the least of several: what runs beside the test may leave garbage, too
+    assert min(leaves(40) for _ in range(4)) == min(leaves(10) for _ in range(4))
 
 
 @pytest.mark.usefixtures("real_freezing")

@@ -25,3 +25,34 @@ def test_the_memory_limit_counts_nested_values(folder, installed: str) -> None:
     command = [installed, "check", "NestedValues.tla", "--memory", "64"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 11 and "true in the first" in done.stdout
+
+
+MESSAGES = r"""VARIABLES net, log
+Init == net = {} /\ log = <<>>
+Next == /\ Len(log) < 3
+        /\ \E m \in {[to |-> 1, n |-> 1], [to |-> 2, n |-> 0], [to |-> 3]} :
+              net' = net \cup {m} /\ log' = Append(log, m)
+Inv == """
+HOLDS, FALSE, UNDEFINED = "Inv true in all 40 states", "Inv violated", "no undefined value violated"
+
+
+@pytest.mark.parametrize(
+    ("invariant", "words"),
+    [
+        (r"\A p \in 1..2 : \A m \in net : m.to = p => m.n = 2 - p", HOLDS),
+        (r"\A p \in 1..2 : \A m \in net : m.to = p => m.n = 1", FALSE),
+        (r"\A p \in 1..3 : {m \in net : m.to = p /\ m.n > 1} = {}", UNDEFINED),
+        (r"~\E m \in net : m.to = 1 /\ m.n = Len(log) - 2", FALSE),
+        (r"~\E m \in net : m.n > 1 /\ m.to = Len(log)", UNDEFINED),
+        # The witness comes first, so the division by zero is never reached.
+        (r"\E k \in {0, Len(log)} \cup {1} : 1 \div (1 - k) = 1", HOLDS),
+        (r"\A i, j \in DOMAIN log : log[i].to = 1 /\ log[j].to = 2 => log[i].n > log[j].n", HOLDS),
+        (r"\A i, j \in DOMAIN log : log[i].to = 1 /\ log[j].to = 2 => i < j", FALSE),
+        (r"\A i \in DOMAIN log, j \in {} : log[i].n = 1 /\ j = 1 => FALSE", HOLDS),
+        (r"{log[i] : i \in DOMAIN log} = net", HOLDS),
+    ],
+)
+def test_a_shortened_loop_has_the_same_value_and_errors(folder, invariant: str, words: str) -> None:
+    folder.module("M", MESSAGES + invariant, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE")
+    assert folder.verify("check M.cfg") == (0 if words == HOLDS else 10)
+    assert words in folder.output

@@ -7,7 +7,6 @@ are those of one process.
 
 from __future__ import annotations
 
-import gc
 import mmap
 import os
 import signal
@@ -244,7 +243,6 @@ class WaveWorkers:
                 os._exit(1)
 
         try:
-            gc.freeze()  # a collection would copy the pages that are shared with the parent
             signal.signal(signal.SIGALRM, end_if_orphaned)
             signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGALRM})
             signal.setitimer(signal.ITIMER_REAL, _POLL_SECONDS, _POLL_SECONDS)

@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from typing import Final, cast
 
-from tlaverify.kernel.garbage import settled
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
@@ -64,7 +63,7 @@ def run(
         if on_result is not None:
             on_result(result)
 
-    with settled(), nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:  # the obligations stay
+    with nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:
         plan = plan_of(chosen, cache)
         workers = lent.workers()
         restarts = -workers.restarts
