@@ -150,8 +150,9 @@ def test_no_verdict_rests_on_a_value_that_differs_in_tlc(folder: Folder, action:
     assert reason in " ".join(folder.output.split())
 
 
-def test_the_text_of_a_set_may_be_shown(folder: Folder) -> None:
-    write(folder, 'y\' = 0 /\\ PrintT("now " \\o ToString({x, 7}))')
+@pytest.mark.parametrize("value", ["0", "Len(ToString(1)) - 1"])
+def test_the_text_of_a_set_may_be_shown(folder: Folder, value: str) -> None:
+    write(folder, f"y' = {value}" + ' /\\ PrintT("now " \\o ToString({x, 7}))')
     assert folder.verify("check .") == 0
     assert "now {0, 7}" in folder.output
 

@@ -23,6 +23,10 @@ def shown_states(model: FiniteModel, states: Sequence[State], goal: Term) -> tup
     instance, mapping = model.instance, refinement_mapping(model, goal)
     if model.alias is None and not mapping:
         return ()
+    if not instance.run.only_shows_texts:  # a copy keeps the texts of an alias out of the checks' caches
+        original, instance = instance.run, instance.for_system(instance.system)
+        instance.run.registers, instance.run.statistics = dict(original.registers), original.statistics
+        instance.run.only_shows_texts = True
 
     def evaluate(term: Term, index: int) -> Value:
         step = states[index], states[min(index + 1, len(states) - 1)]

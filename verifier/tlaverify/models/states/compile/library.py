@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.term import Apply, Lambda, Term, is_builtin
+from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.overrides.table import CHECKS, Effect, Override
+from tlaverify.models.states.overrides.texts import TEXTS
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 
@@ -18,9 +22,12 @@ def call_override(w: TermCompiler, row: Override, call: Apply, here: CodeScope) 
     """The source of a call.  For a predicate, its value is Python's True or False."""
     if row.differs:
         w.facts.relied[row.differs] = None
+    function = row.bound_to(w.meaning.run)
+    if here.is_message and name_in_tlc(call.op)[1] in TEXTS:
+        function = partial(w.meaning.run.call_for_output, function)
     given = zip(row.parameters, row.own_arguments(call.args), strict=True)
     arguments = [_argument(w, row, kind, term, here) for kind, term in given]
-    return f"{w.keep(row.bound_to(w.meaning.run))}({', '.join(arguments)})"
+    return f"{w.keep(function)}({', '.join(arguments)})"
 
 
 def _argument(w: TermCompiler, row: Override, kind: str, term: Term, here: CodeScope) -> str:
@@ -30,7 +37,9 @@ def _argument(w: TermCompiler, row: Override, kind: str, term: Term, here: CodeS
         write = w.truth if kind == "test" else w.value
         return f"lambda {', '.join(names)}: {write(term.body, inner)}"
     if kind == "delayed":
-        return f"lambda: {_if_needed(w, term, here)}"
+        # In a register, a text would outlast the message.
+        is_message = row.effect is not Effect.RUN and not w.facts.reads_run(term)
+        return f"lambda: {_if_needed(w, term, replace(here, is_message=is_message))}"
     if kind == "unlisted":
         return _drawn_from(w, term, here) if row.effect is Effect.RANDOM else w.raw(term, here)
     text = w.value(term, here)

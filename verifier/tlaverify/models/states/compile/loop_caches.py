@@ -26,6 +26,8 @@ _MISSES_PER_REVIEW: Final = 2_000
 _MIN_HITS_PER_MISS: Final = 0.5
 """A lookup costs about a third of a short loop."""
 _MAX_RESULTS: Final = 16_000
+_MAX_LISTED: Final = 50_000
+"""The elements in all cached lists.  If each is a set of its own, they take about 30 MB."""
 ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
 
 
@@ -110,10 +112,10 @@ class _Inputs:
 
 def _new_cache(turn_off: Callable[[], None]) -> Callable[..., Any]:
     results: dict[object, Any] = {}
-    hits = misses = 0
+    hits = misses = listed = 0
 
     def look_up(inputs: Callable[[], object], compute: Callable[[], Any]) -> Any:
-        nonlocal hits, misses
+        nonlocal hits, misses, listed
         try:
             found = results.get(key := inputs())
         except FAILURES:  # the term may not need the input that has no value
@@ -129,6 +131,11 @@ def _new_cache(turn_off: Callable[[], None]) -> Callable[..., Any]:
                 results.clear()
             hits = misses = 0
         found = compute()
+        if type(found) is list:
+            listed += len(found)
+            if listed > _MAX_LISTED:
+                results.clear()
+                listed = len(found)
         if key is not None:
             results[key] = found
         return found

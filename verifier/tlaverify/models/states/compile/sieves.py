@@ -137,6 +137,10 @@ def _is_fixed(w: TermCompiler, condition: Term, term: Bind, here: CodeScope) -> 
     inside = here.binding({term.bounds[0].symbol: Var("")})
     if w.facts.reads(condition) != NOTHING or any(inside.bound[symbol].delayed for symbol in condition.free):
         return False
+    if w.facts.has_varying_loop(
+        condition
+    ):  # it may take very long for an element that the loop never reaches
+        return False
     if any(is_builtin_of(part, ON_STEPS) for part in w.facts.all_of(condition)):
         return False
     return w.is_harmless(condition, inside)

@@ -99,11 +99,15 @@ class StateView:
 
 @dataclass(frozen=True, slots=True)
 class CodeScope:
-    """The scope of generated code: the current state, the next state or None, and the bound variables."""
+    """The scope of generated code: the current state, the next state or None, and the bound variables.
+
+    is_message  whether the value is only printed.
+    """
 
     now: StateView
     after: StateView | None = None
     bound: Mapping[Symbol, Var] = field(default_factory=dict)
+    is_message: bool = False
 
     def binding(self, names: Mapping[Symbol, Var]) -> CodeScope:
         """The scope with more bound variables."""

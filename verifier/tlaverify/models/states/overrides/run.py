@@ -200,6 +200,14 @@ class TlcRun:
             self.note_ambiguous_text(value)
         return to_text(value)
 
+    def call_for_output(self, write: Callable[[Value], str], value: Value) -> str:
+        """Call ToString or ToJson for a message, in a model that computes with other texts."""
+        before, self.only_shows_texts = self.only_shows_texts, True
+        try:
+            return write(value)
+        finally:
+            self.only_shows_texts = before
+
     def note_ambiguous_text(self, value: Value) -> None:
         """Allow a text that may differ from TLC's, but only as output."""
         if not self.only_shows_texts:

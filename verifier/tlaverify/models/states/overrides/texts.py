@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Apply, Symbol, Term
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.overrides.table import Effect, override_of
 
-_TEXTS: Final = ("ToString", "ToJson", "ToJsonArray", "ToJsonObject")
+TEXTS: Final = ("ToString", "ToJson", "ToJsonArray", "ToJsonObject")
 _MESSAGES: Final = {"Print": 0, "PrintT": 0, "Assert": 1}
 """For each operator, the position of the argument that it only shows."""
 _CONTENTS: Final = {"JsonSerialize": 1, "ndJsonSerialize": 1, "CSVWrite": 1, "CSVWriteRecord": 0}
@@ -28,7 +28,7 @@ def only_shows_texts(terms: Iterable[Term], definitions: Mapping[Symbol, Definit
     used = _find_overrides(terms, definitions, _MESSAGES)
     if Effect.INPUT not in used.values():
         used = _find_overrides(terms, definitions, _MESSAGES | _CONTENTS)
-    return used.keys().isdisjoint(_TEXTS)
+    return used.keys().isdisjoint(TEXTS)
 
 
 def _find_overrides(
