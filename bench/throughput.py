@@ -5,6 +5,9 @@
 ``models/large.tsv`` lists the models.  The checkout of OWNER/NAME is CHECKOUTS/OWNER+NAME.  FILE keeps TLC's
 figures for the next run.  With ``--small``, both tools finish each model with smaller constants, and the exit
 code is 1 unless they have the same verdicts and numbers of states.
+
+``--cluster ADDRESS`` prints the CPU seconds of one job, and of the main process, the scheduler and the
+workers for the same states.  Then follow the main process's share, and the gain that these allow on 32 cores.
 """
 
 from __future__ import annotations
@@ -17,12 +20,23 @@ import subprocess
 import sys
 import tempfile
 import time
+from operator import sub
 from pathlib import Path
 from statistics import geometric_mean
 from typing import NamedTuple
 
 import psutil
 from public_models import ask_tlc, ask_verify, judge
+
+from tlaverify.check.ledger.coverage import ConfiguredModel
+from tlaverify.check.session.find_model import resources_of
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.states.tlc.record import ModelRecord
+
+_WARM_UP_STATES = 8_000
 
 
 class Progress(NamedTuple):
@@ -49,14 +63,54 @@ def run_tlc(module: Path, config: Path, class_path: str, seconds: int) -> Progre
     with tempfile.TemporaryDirectory() as scratch:
         java = ["java", "-XX:+UseParallelGC", "-XX:ActiveProcessorCount=1", "-Xmx4g", "-cp", class_path]
         java += [f"-Djava.io.tmpdir={scratch}", "-Dtlc2.TLC.progressInterval=1"]
-        tlc = ["tlc2.TLC", "-noGenerateSpecTE", "-metadir", scratch, "-config", str(config), module.name]
+        tlc = [
+            "tlc2.TLC",
+            "-deadlock",
+            "-noGenerateSpecTE",
+            "-metadir",
+            scratch,
+            "-config",
+            str(config),
+            module.name,
+        ]
         return _run_for(seconds, [*java, *tlc], module.parent, r"([\d,]+) distinct states found")
 
 
-def run_verify(module: Path, config: Path, seconds: int) -> Progress:
+def _verify_command(module: Path, config: Path) -> list[str]:
     command = [str(Path(sys.executable).with_name("verify")), "check", module.name, "--config", str(config)]
-    command += ["--only", "models", "-j1", "--no-cache"]
-    return _run_for(seconds, command, module.parent, r"(?:first|all) (\d+) states")
+    return [*command, "--only", "models", "-j1", "--no-cache", "--no-deadlock"]
+
+
+def run_verify(module: Path, config: Path, seconds: int) -> Progress:
+    return _run_for(seconds, _verify_command(module, config), module.parent, r"(?:first|all) (\d+) states")
+
+
+def measure_share(module: Path, config: Path, address: str, seconds: int) -> None:
+    """Let one job explore for so many seconds, and the cluster as many states.  Neither start counts."""
+    from distributed import Client
+
+    def start(cluster: str) -> Exploration:
+        resources = resources_of(1, 0, cluster)
+        model = ConfiguredModel(Workspace(), config, (), resources, overrides=ModelRecord(deadlock=False))
+        model.exploration.explore(_WARM_UP_STATES, parallel=True)
+        return model.exploration
+
+    def read_clocks() -> list[float]:
+        workers = sum(client.run(time.process_time).values())
+        return [time.process_time(), client.run_on_scheduler(time.process_time), workers]
+
+    alone, begin = start(""), time.process_time()
+    while (one_job := time.process_time() - begin) < seconds:
+        alone.explore(alone.coverage.states * 3 // 2, parallel=True)
+    with Client(address) as client:
+        shared, before = start(address), read_clocks()
+        shared.explore(alone.coverage.states, parallel=True)
+        main, scheduler, workers = map(sub, read_clocks(), before)
+    if shared.coverage != alone.coverage or shared.warnings != alone.warnings:
+        sys.exit(f"the cluster has another result: {shared.coverage} {shared.warnings}")
+    share, gain = main / (main + scheduler + workers), one_job / max(main, scheduler, workers / 30)
+    times = " | ".join(f"{spent:.1f}" for spent in (one_job, main, scheduler, workers))
+    print(f"| {module.stem} | {times} | {share:.0%} | {gain:.1f} |", flush=True)
 
 
 def compare_small(module: Path, config: Path, constants: str, class_path: str, seconds: int) -> bool:
@@ -67,7 +121,10 @@ def compare_small(module: Path, config: Path, constants: str, class_path: str, s
     with tempfile.TemporaryDirectory() as scratch:
         small = Path(scratch, config.name)
         small.write_text(text, encoding="utf-8")
-        tlc, ours = ask_tlc(module, small, [], class_path, seconds), ask_verify(module, small, [], seconds)
+        tlc, ours = (
+            ask_tlc(module, small, ["-deadlock"], class_path, seconds),
+            ask_verify(module, small, ["-deadlock"], seconds),
+        )
     print(f"{module.stem}: TLC {tlc.verdict} {tlc.states}, ours {ours.verdict} {ours.states}", flush=True)
     return judge(tlc, ours) == "agrees"
 
@@ -80,6 +137,7 @@ def main() -> int:
     parser.add_argument("--answers", type=Path)
     parser.add_argument("--only", default="")
     parser.add_argument("--small", action="store_true")
+    parser.add_argument("--cluster", metavar="ADDRESS")
     given = parser.parse_args()
     known = json.loads(given.answers.read_bytes()) if given.answers and given.answers.exists() else {}
     ratios, agree = [], True
@@ -89,6 +147,9 @@ def main() -> int:
         repository, _, module, config, constants = row.split("\t")
         top = given.checkouts.resolve() / repository.replace("/", "+")
         model = top / module, top / config
+        if given.cluster:
+            measure_share(*model, given.cluster, given.seconds)
+            continue
         if given.small:
             agree &= compare_small(*model, constants, given.class_path, given.seconds)
             continue
@@ -106,4 +167,6 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    more_recursion()
+    with rarely_collected():
+        sys.exit(main())

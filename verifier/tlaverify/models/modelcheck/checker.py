@@ -18,6 +18,8 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.checkpoints import Checkpoints
 from tlaverify.models.modelcheck.checks import Checks, not_checked
+from tlaverify.models.modelcheck.cluster import RemoteModel
+from tlaverify.models.modelcheck.disk import DiskValues
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.model import FiniteModel
@@ -83,6 +85,7 @@ class ModelChecker:
         progress: Callable[[ExplorationProgress], None] = lambda _: None,
         *,
         resources: Resources = ONE_PROCESS,
+        remote: RemoteModel | None = None,
     ) -> None:
         self.model: Final = model
         self.error: NotExplored | None = None
@@ -108,7 +111,13 @@ class ModelChecker:
             violated=violated,
         )
         self._traversal: Final = Traversal(
-            model, self._space, self._graph, self._checks, workers=self._workers, resources=resources
+            model,
+            self._space,
+            self._graph,
+            self._checks,
+            workers=self._workers,
+            resources=resources,
+            remote=remote,
         )
         self._liveness_checked = STATES_PER_BATCH // _LIVENESS_GROWTH
         self._live_coverage: dict[Check, Coverage] = {}
@@ -242,6 +251,7 @@ class ModelChecker:
             if check in self._live_coverage and check in self._checks.liveness:
                 self._live_coverage[check] = replace(self._live_coverage[check], complete=False)
                 del self._checks.liveness[check]
+                self._checkpoints = None  # the graph may lack edges from now on
 
     @contextmanager
     def _limited(self, states: int, iterations: int = ITERATIONS_PER_STATE) -> Iterator[None]:
@@ -262,7 +272,7 @@ class ModelChecker:
         except sqlite3.Error as error:
             self.out_of_memory = f"states cannot be stored in the temporary folder (TMPDIR): {error}"
         finally:
-            self._traversal.end_waves()
+            self._traversal.pause()
             instance.allow(None)
 
     def resume(self, file: CheckpointFile) -> None:
@@ -271,7 +281,7 @@ class ModelChecker:
         A search that the states alone do not determine has no checkpoints.  Raises UnusableCheckpoint.
         """
         instance = self.model.instance
-        if self.error or self._checks.liveness or self.reads_run or instance.has_random_steps:
+        if self.error or self.reads_run or instance.has_random_steps:
             return
 
         def between() -> None:
@@ -298,6 +308,8 @@ class ModelChecker:
         if is_full:
             self.out_of_memory = "moving states to the disk was interrupted"  # that may lose some of them
             self._graph.spill()
+            self._traversal.end_waves()  # the workers' log holds on to values
+            DiskValues.flush(self._space.layout)
             self.out_of_memory = ""
 
     def explore(
@@ -391,10 +403,7 @@ class ModelChecker:
                     check, NotExplored(f"the evaluator does not confirm the lasso found: {why}")
                 )
             else:
-                assert check.formula is not None
-                self._checks.violate(
-                    check, self._checks.violation(lasso.keys, check.formula, loop=lasso.loop)
-                )
+                self._checks.report_lasso(check, [*lasso.keys], lasso.loop)
 
     def _require_values(self, check: Check) -> None:
         """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""
@@ -444,16 +453,12 @@ class ModelChecker:
 
     def simulate(self, simulation: Simulation, limit: int) -> None:
         """Check random behaviours instead of exploring.  ``limit`` bounds the initial states."""
-        graph, traversal, chance = self._graph, self._traversal, Random(simulation.seed)
+        graph, traversal = self._graph, self._traversal
         steps = simulation.runs * simulation.depth
         try:
             with self._limited(limit + steps):
                 traversal.start_simulation(min(limit, _SIMULATED_ROOTS))
-                while graph.roots and graph.walks < simulation.runs and self._checks.wanted:
-                    graph.walks += 1
-                    graph.walk = [chance.choice(graph.roots)]
-                    while len(graph.walk) <= simulation.depth and traversal.simulate_step(chance):
-                        pass
+                for _ in traversal.simulate(simulation):
                     self._take_stock()
                 graph.walk = []
                 self._check_liveness(limit, parallel=False)
