@@ -27,6 +27,8 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
         if isinstance(attempt.outcome, Inconclusive):
             yield from _describe_progress(attempt.outcome)
         yield f"  next: {_suggest_next_step(answer, attempt, command(name))}"
+        if isinstance(attempt.outcome, Inconclusive) and attempt.outcome.spent and not attempt.proved_for:
+            yield from (f"  or {r.advice}: {r.command(command(name))}" for r in suggest_retries(answer)[:1])
     if others := [answer.check.name for answer, _ in unsettled[_MAX_OPEN:]]:
         yield f"also not proved: {', '.join(others)}; select one with --property"
 
@@ -86,9 +88,9 @@ def _suggest_next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str)
         return hints[0]
     retry = next(iter(suggest_retries(answer)), None)
     if isinstance(attempt.outcome, Inconclusive) and not attempt.proved_for:
-        if attempt.outcome.open is not None:
+        if attempt.outcome.open is not None or attempt.temporal is not None:
             retry = NAME_PREDICATE  # a lemma helps more often than a larger budget
-        elif attempt.temporal is None:
+        else:
             return f"save the proof with its open steps: {command} --write"
     # A predicate can only be chosen with the state at hand, which --verbose shows.
     if retry is None or retry.options == NAME_PREDICATE.options:
