@@ -254,7 +254,9 @@ class ProofRequest:
         other = prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step))
         if other is None:
             return found
-        if other.draft and (wider := extend_theorem(path, roots, theorem, other.extends, [*INSTANCES])):
+        if other.draft and (
+            wider := extend_theorem(path, roots, theorem, other.extends, [*INSTANCES, *other.instances])
+        ):
             with suppress(DiagnosticError):
                 if (again := self.run(wider, depth, theorem, other.draft)).confirmed:
                     return replace(again, theorem=theorem, extends=other.extends)

@@ -31,11 +31,12 @@ _BUDGET_SHARE: Final = 0.25
 
 @dataclass(frozen=True, slots=True)
 class PropertyProof:
-    """``draft`` is None without a proof. It needs the library modules ``extends``."""
+    """``draft`` is None without a proof. It needs the library modules ``extends`` and ``instances``."""
 
     attempt: ProofAttempt
     draft: Draft | None = None
     extends: tuple[str, ...] = ()
+    instances: tuple[str, ...] = ()
 
 
 def prove_property(
@@ -82,7 +83,8 @@ def prove_property(
     else:
         module = attempt.checked.proof.write_module()
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
-    return PropertyProof(attempt, numbered(as_one_proof(module)), extends)
+    instances = tuple(unit.instance_of for unit in module.units if unit.instance_of)
+    return PropertyProof(attempt, numbered(as_one_proof(module)), extends, instances)
 
 
 def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> ProofAttempt:

@@ -87,7 +87,7 @@ def formulas_of_equations(
         return
     samples = given()
     fixed = [Template(ref(c)) for c in system.constants if not c.arity]
-    fixed += map(Template, _constant_sides(goal, system) if sums else ())
+    fixed += map(Template, list_constant_sides(goal, system) if sums else ())
     count = cardinality_of(system)
     sets: list[Template] = []
     if count is not None:
@@ -102,7 +102,7 @@ def formulas_of_equations(
                 yield Template(write_equation(sides), own.bounds)
 
 
-def _constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
+def list_constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
     """The compound constant terms that the goal compares with, like ``Opening * Cardinality(Accounts)``."""
     terms = (t for whole in reached([goal], system.own) for t in subterms(whole))
     sides = dict.fromkeys(side for t in terms if is_builtin_of(t, ("=", "<=", "<")) for side in t.args)

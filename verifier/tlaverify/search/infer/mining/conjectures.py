@@ -21,6 +21,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
+    Level,
     Num,
     Str,
     Symbol,
@@ -34,7 +35,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.choices import find_choices
-from tlaverify.search.infer.grammar.equations import solve_equations, write_equation
+from tlaverify.search.infer.grammar.equations import list_constant_sides, solve_equations, write_equation
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.columns import Columns
 from tlaverify.search.infer.mining.literals import MinedComparison
@@ -42,6 +43,7 @@ from tlaverify.search.infer.mining.paths import Path, Paths, close
 from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.mining.written_terms import written_terms
 from tlaverify.search.infer.problem.folds import find_folds
+from tlaverify.search.infer.problem.sites import Site
 
 _MAX_VARIABLES: Final = 3
 """A scope has a row for each binding, and their number grows exponentially with the variables."""
@@ -66,7 +68,10 @@ class Conjectures:
     def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
         self._evidence, self._goals, self._system = evidence, goals, evidence[0].instance.system
         self._paths = [path for root in paths.roots.values() for path in root.descendants()]
-        sites = [site for site, _ in find_folds([*goals, self._system.next], self._system)]
+        predicates = [ref(s) for s in self._system.own if not s.arity and s.level is Level.STATE]
+        sites = [site for site, _ in find_folds([*goals, self._system.next, *predicates], self._system)]
+        if sites:  # a sum often equals a product
+            sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), self._system))
         units = TermUnits(self._system, goals)
         shifted = [term for term in written_terms(self._system, goals, paths, units) if is_builtin(term, "+")]
         self.shifted: Final = shifted

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.engine.turns import Cost, pause, seconds_spent, without_checkpoints
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.infer.grammar.choices import find_choices
+from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.invariance.outcome import Synthesised
-from tlaverify.search.invariance.stages.mined import SelectionProver
+from tlaverify.search.invariance.stages.mined import SelectionProver, has_own_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SELECTION_SECONDS: Final = (1.0, 3.0)
@@ -31,6 +34,10 @@ _MAX_WASTE: Final = 4.0
 def with_conjectures_first(run: InferenceRun) -> Synthesised | None:
     """Go before the learners if these would be slow.  Otherwise they are as fast, and miss nothing."""
     problem, system = run.problem, run.problem.system
+    with suppress(NotExplored):
+        is_consensus = len(problem.related) < _MANY_GOALS and STRATEGIES["quorum-sequences"].applies(problem)
+        if is_consensus or has_own_lemmas(run):
+            return None  # each has a stage of its own
     if run.is_large or len(problem.related) >= _MANY_GOALS:
         return with_conjectures(run)
     if any(find_uses(text, system) for text in (problem.searched, system.next)):

@@ -52,12 +52,12 @@ def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:
         or run.has_large_helpers
         or (run.is_large and (is_open or not typing.name))
     ):
-        found = with_own_predicates(run) if _has_own_lemmas(run) else None
+        found = with_own_predicates(run) if has_own_lemmas(run) else None
         return found or with_mined_lemmas(run)
     return None
 
 
-def _has_own_lemmas(run: InferenceRun) -> bool:
+def has_own_lemmas(run: InferenceRun) -> bool:
     """Whether the module defines several true predicates, but checks few.  They are meant for a proof."""
     problem, system = run.problem, run.problem.system
     used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
