@@ -63,6 +63,8 @@ def propose_weaker_types(model: ModelGraph, proof: InvariantProof) -> Iterator[T
         yield needed
     others = [key for key in proof.graph.list_open_cells() if key.conjunct != proof.types.name]
     # What fails with these types would fail with weaker ones, too.
+    if any(key in proof.graph.failures for key in others):
+        return
     if proof.types != proof.target and not model.prover.prove_cells(proof, Depth.THOROUGH, others):
         yield _keep_inductive_types(model, problem)
 

@@ -6,17 +6,16 @@ gives   \E v \in msgs : known[n][m] < v[m]
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import RELATIONS
-from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Bound, Term, builtin, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.walk import walk
 from tlaverify.search.infer.problem.atoms import Template, read_off
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _MAX_CHOSEN: Final = 2
 """The largest number of existential variables in an atom.  Its circuit grows exponentially with them."""
@@ -42,12 +41,6 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
                 continue
             for comparison in _both_ways(term):
                 yield from read_off(exists(used, comparison), sorts, definitions)
-
-
-def has_sets_of_functions(structure: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
-    """Whether the state has a set of functions. Its possible elements are too many for membership atoms."""
-    sets = (structure.unfolded(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
-    return any(is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]") for s in sets)
 
 
 def _both_ways(term: Apply) -> Iterator[Term]:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import combinations_with_replacement
 from typing import Final
 
-from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, subterms
@@ -15,7 +14,6 @@ from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
-    Bound,
     Kind,
     Let,
     Symbol,
@@ -157,12 +155,3 @@ def _predicates(system: TransitionSystem, texts: Sequence[Term], members: Member
             yield from read_off(term, sorts, definitions)
             if not mentions_next(term, definitions):
                 yield from members.free_of(term, sorts)
-
-
-def relations_of_subsets(formulas: Iterable[Template]) -> Iterator[Template]:
-    r"""``A \cap B = {}`` for the subsets that the formulas have as parameters, as in messages."""
-    one, two = (fresh(name) for name in "AB")
-    for sort in dict.fromkeys(b.domain for f in formulas for b in f.parameters):
-        if is_builtin(sort, "SUBSET"):
-            disjoint = builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}"))
-            yield Template(disjoint, (Bound(one, sort), Bound(two, sort)))

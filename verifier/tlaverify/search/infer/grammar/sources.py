@@ -11,7 +11,7 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar import containers, from_types, nested, tiers
 from tlaverify.search.infer.grammar.conjuncts import formulas_of_conjuncts
-from tlaverify.search.infer.grammar.elements import formulas_of_elements, has_sets_of_functions
+from tlaverify.search.infer.grammar.elements import formulas_of_elements
 from tlaverify.search.infer.grammar.equations import formulas_of_equations
 from tlaverify.search.infer.grammar.families import declared_families, families_in, formulas_of_families
 from tlaverify.search.infer.grammar.numbers import formulas_of_numbers
@@ -84,7 +84,6 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
         f for f in _variants(c) if not any(b.domain and c.structure.is_number(b.domain) for b in f.parameters)
     ),
     "constant-relations": lambda c: from_types.constant_relations(c.system, c.texts, c.types),
-    "disjoint-subsets": lambda c: from_types.relations_of_subsets(c.of_types),
     "guards": lambda c: formulas_of_conjuncts(c.system, c.types),
     "computed-numbers": lambda c: formulas_of_numbers(c.system, c.texts, c.types),
     "numerals": _numerals,
@@ -92,9 +91,6 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
         c.system, c.types, c.problem.searched, lambda: [*c.samples, *c.instances.sample_other_sizes()]
     ),
     "elements": lambda c: formulas_of_elements(c.system, c.texts),
-    "elements-that-are-functions": lambda c: (
-        formulas_of_elements(c.system, c.texts) if has_sets_of_functions(c.structure, c.types) else ()
-    ),
     "definedness": lambda c: nested.formulas_of_definedness(c.system, c.texts),
     "nested-terms": lambda c: nested.formulas_of_nested_terms(c.system, c.texts, c.types),
     "equal-parts": lambda c: nested.formulas_of_equal_parts(c.structure, c.types),

@@ -29,13 +29,12 @@ from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inferen
 from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.stages.mined import (
     with_constants_from_numerals,
-    with_larger_constants,
     with_mined_lemmas,
     with_mined_lemmas_first,
 )
 from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
-from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
+from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
     as_consequence,
@@ -95,7 +94,6 @@ STAGES: Final = (
     Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
-    Stage("no-types", without_types, for_invariants=False),
     Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
     Stage("own-predicates", with_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),
@@ -104,7 +102,6 @@ STAGES: Final = (
     Stage("proposed-lemmas", with_proposed_lemmas),
     Stage("other-types", with_other_types),
     Stage("late-mining", with_mined_lemmas, for_steps=False),
-    Stage("larger-constants", with_larger_constants, for_steps=False),
     Stage("own-predicates-by-prover", without_circuit),
     Stage("late-mining", with_mined_lemmas, for_steps=False),  # again, if other goals have new lemmas
     Stage("enumeration", by_enumeration, for_invariants=False),  # late: a step goal is slow for each state

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -32,7 +32,6 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.samples.instances import Violated
-from tlaverify.search.invariance.of_elements import of_elements
 from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import (
     Falsified,
@@ -299,33 +298,24 @@ def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Syn
             return None
         pause(Cost.FULL_PROOF)
         proof.prover.prove_cells(proof, Depth.FULL, exhaustive=True)
+    if any(key.conjunct == proof.types.name for key in proof.graph.failures):
+        proof = _weaken_types(run, synthesis, graph, proof)
     result = check_proof(proof)
-    for variant in _propose_variants(run, synthesis, graph, result):
-        variant.prover.prove_cells(variant, Depth.FULL, exhaustive=True)
-        if len(variant.graph.failures) < len(result.checked.proof.graph.failures):
-            result = check_proof(variant)
-        if not is_open(result):
-            break
     if not result.checked.unproved:
         return replace(result, reasons=why)
     largest = synthesis.instances.extent([o.sample for o in synthesis.oracles])
     return replace(result, reasons=why, inductive=synthesis.is_inductive(graph), largest=largest)
 
 
-def _propose_variants(
-    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, result: Synthesised
-) -> Iterator[InvariantProof]:
-    """Other forms of an invariant that is not proved."""
-    if not is_open(result):
-        return
-    proof, model = result.checked.proof, run.shared.proved
-    failed = {key.conjunct for key in proof.graph.failures}
-    if proof.types.name in failed:
-        yield from (_propose(run, synthesis, graph, typing) for typing in propose_weaker_types(model, proof))
-    if failed - {proof.types.name} and not any(
-        isinstance(r.verdict, Refuted) for r in result.checked.unproved
-    ):
-        holds, taken = partial(_holds, synthesis), proof.problem.system.module.scope.names
-        yield model.propose(
-            proof.problem, graph, restate=lambda f: of_elements(readable(f, holds), holds, taken)
-        )
+def _weaken_types(
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, proof: InvariantProof
+) -> InvariantProof:
+    """Of the proof and its variants with weaker types, the one with the fewest open cells."""
+    best = proof
+    for typing in propose_weaker_types(run.shared.proved, proof):
+        variant = _propose(run, synthesis, graph, typing)
+        if variant.prover.prove_cells(variant, Depth.FULL, exhaustive=True) is None:
+            return variant
+        if len(variant.graph.failures) < len(best.graph.failures):
+            best = variant
+    return best
