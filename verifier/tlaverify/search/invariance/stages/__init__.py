@@ -30,7 +30,6 @@ from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.stages.conjectured import with_conjectures, with_conjectures_first
 from tlaverify.search.invariance.stages.mined import (
     with_constants_from_numerals,
-    with_larger_constants,
     with_mined_lemmas,
     with_mined_lemmas_first,
 )
@@ -99,7 +98,6 @@ STAGES: Final = (
     Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
-    Stage("no-types", without_types, for_invariants=False),
     Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
     Stage("own-predicates", with_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),
@@ -108,7 +106,6 @@ STAGES: Final = (
     Stage("conjectures", with_conjectures, for_steps=False),
     Stage("other-types", with_other_types),
     Stage("late-mining", with_mined_lemmas, for_steps=False),
-    Stage("larger-constants", with_larger_constants, for_steps=False),
     Stage("own-predicates-by-prover", without_circuit),
     Stage("late-mining", with_mined_lemmas, for_steps=False),  # again, if other goals have new lemmas
     Stage("enumeration", by_enumeration, for_invariants=False),  # late: a step goal is slow for each state
