@@ -45,6 +45,7 @@ HOLDS, FALSE, UNDEFINED = "Inv true in all 40 states", "Inv violated", "no undef
         (r"~\E m \in net : m.to = 1 /\ m.n = Len(log) - 2", FALSE),
         (r"~\E m \in net : m.n > 1 /\ m.to = Len(log)", UNDEFINED),
         (r"\E k \in {Len(log), 99} : \A a, b, c, d, e \in 1..k : a + b + c + d + e > 0", HOLDS),
+        (r"\A m \in {log[i] : i \in DOMAIN log} : m.to = 1 => log[1] = m", FALSE),
         # The witness comes first, so the division by zero is never reached.
         (r"\E k \in {0, Len(log)} \cup {1} : 1 \div (1 - k) = 1", HOLDS),
         (r"\A i, j \in DOMAIN log : log[i].to = 1 /\ log[j].to = 2 => log[i].n > log[j].n", HOLDS),

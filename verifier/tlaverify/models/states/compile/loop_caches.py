@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.models.states.compile.facts import TermProperties, function_of_range
 from tlaverify.models.states.compile.updates import bound_by
 from tlaverify.models.states.compile.views import CodeScope
 from tlaverify.models.states.problems import FAILURES
@@ -51,7 +52,7 @@ def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str) -> 
     if inputs.is_coarse:  # the cache by cells would record whole variables
         return text
     name = w.fresh("cache")
-    key = ", ".join(w.value(part, here) for part in inputs.found)
+    key = ", ".join(_key_text(w, part, term, here) for part in inputs.found)
     opening = f"{name}(lambda: ({key}), lambda: "
 
     def turn_off() -> None:
@@ -60,6 +61,31 @@ def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str) -> 
 
     w.names[name] = _new_cache(turn_off)
     return f"{opening}{text})"
+
+
+def _key_text(w: TermCompiler, part: Term, term: Term, here: CodeScope) -> str:
+    """Many orders of the same events give one ``Range(history)``, which is the better key if it suffices."""
+    is_variable = isinstance(part, Apply) and not part.args
+    if is_variable and _find_uses(w.facts, part, term, set()) == {"range"}:
+        return f"range_of({w.value(part, here)})"
+    return w.value(part, here)
+
+
+def _find_uses(facts: TermProperties, variable: Term, term: Term, seen: set[tuple[Term, Term]]) -> set[str]:
+    """Whether the term reads the "range" of the variable, or its "value".  It skips the pairs in ``seen``."""
+    if (variable, term) in seen or not variable.free <= term.free:
+        return set()
+    seen.add((variable, term))
+    if variable in (term, function_of_range(term)):
+        return {"value" if variable == term else "range"}
+    pairs = [(variable, part) for part in children(term)]
+    if isinstance(term, Apply) and (definition := facts.definition(term)) is not None:
+        passed = zip(definition.params, term.args, strict=True)
+        pairs = [
+            (ref(param), definition.body) if arg == variable else (variable, arg) for param, arg in passed
+        ]
+        pairs.append((variable, definition.body))
+    return {use for pair in pairs for use in _find_uses(facts, *pair, seen)}
 
 
 class _Inputs:
