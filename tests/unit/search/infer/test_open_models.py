@@ -72,7 +72,7 @@ def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
 def test_a_false_twin_is_not_proved(capsys: Capture, module: str) -> None:
     """Most of these bugs need larger constants than the model has, so the search has to meet them."""
     edit(module, *TWINS[module]["bug"])
-    assert infer(capsys, module, "--budget", "0.1")[0] in (10, 11)
+    assert infer(capsys, module, "--budget", "0.06")[0] in (10, 11)
 
 
 @pytest.mark.slow
@@ -142,7 +142,7 @@ def test_prove_uses_the_same_sources_without_a_configuration() -> None:
     Path("Spool.cfg").unlink()
     edit("Spool", "EXTENDS Integers", "EXTENDS TLAPS, Integers")
     edit("Spool", "t) <= Quota\n", "t) <= Quota\nTHEOREM Fair == Spec => []Inv\n")
-    assert run(["prove", "Spool!Fair", "--jobs", "1", "--write"]) == 0
+    assert run(["prove", "Spool!Fair", "--depth", "1", "--jobs", "1", "--write"]) == 0
     assert run(["check", "Spool.tla", "--jobs", "1"]) == 0
 
 

@@ -35,7 +35,7 @@ from tlaverify.search.invariance.stages.mined import (
 )
 from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
-from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
+from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
