@@ -334,8 +334,9 @@ class _Session:
         )
 
     def _is_exhaustive(self, check: Check) -> bool:
-        exploration = self._exploration
-        return exploration is not None and is_settled_by_exploration(exploration, self._subject.system, check)
+        if self._exploration is None or not self._options.prove:  # then the question is only about the model
+            return False
+        return is_settled_by_exploration(self._exploration, self._subject.system, check)
 
     @cached_property
     def _search(self) -> InvariantSearch:
