@@ -12,6 +12,7 @@ from itertools import islice
 from random import Random
 from typing import Final
 
+from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import to_text
@@ -33,6 +34,8 @@ _BASE_BUDGET: Final = 12_000
 """Steps of the evaluator: a few hundredths of a second, which is less than a tenth of the program's start."""
 _NODES_PER_STEP: Final = 300
 """The budget grows by a step for so much work of generated code.  That keeps its share at a few per cent."""
+_MAX_SECONDS: Final = 2
+"""The nominal seconds for listing the steps of the sample again.  A single state may take one."""
 _SHARES: Final = 3
 """One comparison gets this fraction of the budget, so that a costly formula leaves some for others."""
 
@@ -54,8 +57,9 @@ def recompute_sample(model: FiniteModel, space: StateSpace, graph: ExploredGraph
     chance.shuffle(keys)  # the budget may end early, and the first states are the least typical
     if graph.is_started and len(graph.roots) <= _MAX_INITIAL:
         comparison.attempt("Init", comparison.compare_initial)
+    deadline = METER.spent + _MAX_SECONDS * SECOND
     for key in keys:
-        if comparison.budget <= 0:
+        if comparison.budget <= 0 or METER.spent > deadline:
             return
         steps = space.transitions.steps(key)
         chosen = chance.sample(steps, min(len(steps), _STEPS_PER_STATE))

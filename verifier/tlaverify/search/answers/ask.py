@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -23,6 +24,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.load import own_folders
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.results import CheckKind, Violation
+from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.read import in_module
@@ -68,6 +70,7 @@ class InvariantSearch:
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
+    is_costly                   tells whether the states of the TLC model are slow to compute.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -80,6 +83,7 @@ class InvariantSearch:
     proof_file: Path | None
     status: Callable[[str], None]
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
+    is_costly: Callable[[], bool] = lambda: False
     partial: bool = False
     cache: SqliteCache | None = None
     with_switches: bool = False
@@ -225,7 +229,7 @@ class InvariantSearch:
         outcome = search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
-        while (others := _refuting_constants(outcome)) is not None and true_in_model():
+        while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
             more = [f for f in excluding(problem.system, others) if f not in problem.from_model]
             if not more:
                 break
@@ -277,6 +281,9 @@ class InvariantSearch:
         ):
             return None
         states = self.explored()
+        if states is not None and self.is_costly():
+            with suppress(NotExplored):
+                return ModelStates(small_instances(self.assuming()[0], 2)[0].constants)
         return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
 
     def _open_system(
@@ -307,7 +314,7 @@ class InvariantSearch:
         return self._systems[key]
 
 
-def _refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
+def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
     """The constants for which the property or a step of its proof is false; None if none are known."""
     if isinstance(outcome, Falsified):
         return outcome.trace.instance.constants

@@ -48,6 +48,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 from tlaverify.search.answers.opening import open_exploration
 from tlaverify.search.answers.pacing import PacedExploration, has_assertions
 from tlaverify.search.answers.subject import Question, Subject, read_subject
@@ -57,6 +58,7 @@ from tlaverify.search.engine.turns import (
     ScheduledJob,
     Scheduler,
     at_most,
+    note_progress,
     pause,
     seconds_spent,
 )
@@ -72,13 +74,19 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 10.0
-"""For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
+"""For so long, the exploration takes turns with the searches."""
+_SEARCH_WEIGHT: Final = 4
+"""All searches together get four times its time, because most bugs lie in its first states."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
-"""If a check has no proof, the exploration goes on until the run has taken this many nominal seconds."""
+"""If more states can decide the result, the run goes on for up to this many nominal seconds."""
 _NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
+_PATIENCE: Final = 20.0
+"""The searches end after this many nominal seconds without a verdict.  Few verdicts come later (ADR 082)."""
+_LEAST_PROPERTY_SECONDS: Final = 6.0
+"""A temporal property begins late, so it gets this much even then."""
 _NARROWING_SHARE: Final = 0.1
 """The further share of the budget in which open invariants are tried with stronger assumptions."""
 _LATE_WEIGHT: Final = 3
@@ -93,6 +101,8 @@ _EVIDENCE_STATES: Final = 3_000
 """The number of the model's states in which the search tests each lemma."""
 _BRIEF_SECONDS: Final = 1.5
 """For a proof of freedom from deadlock, which the exploration usually settles too."""
+_NEEDLESS_PROOF_SECONDS: Final = 3.0
+"""For a proof that nobody has asked for, of a check that the exploration settles.  It is a second opinion."""
 _EXPLANATION_SECONDS: Final = 10.0
 """For a proof of an invariant that only the model's replacements violate.  The trace is shown before."""
 
@@ -206,7 +216,7 @@ class _Session:
             interrupted = True
         for check in self._attempts:
             self._announce(check)
-        problems = self._problems()
+        problems = self._list_problems()
         faults = [check for check in problems if check in (ASSERTIONS, EVALUATION)]
         answers = (
             *(CheckAnswer(check, finding) for check, finding in problems.items() if check not in faults),
@@ -230,7 +240,7 @@ class _Session:
         began = seconds_spent()
         self._warn(self._subject.warnings)
         self._open_model()
-        if self._problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
+        if self._list_problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
             return
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
@@ -255,7 +265,11 @@ class _Session:
         if options.max_states is None and options.prove:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
-            if any(self._finding(check).status is not Status.VIOLATED for check in uncovered):
+            # More states cannot settle a property that needs a proof, so the result would stay open.
+            is_futile = self._subject.system.constants and any(map(self._is_open, self._checks))
+            if not is_futile and any(
+                self._finding(check).status is not Status.VIOLATED for check in uncovered
+            ):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
             limit = paced.limit
             self._warn(paced.notes())
@@ -278,7 +292,7 @@ class _Session:
         self._exploration, self._unexplored = opened.exploration, opened.unexplored
         self._warn(opened.warnings)
 
-    def _problems(self) -> dict[Check, Finding]:
+    def _list_problems(self) -> dict[Check, Finding]:
         return self._vacuity | ({} if self._exploration is None else self._exploration.problems())
 
     def _needs_proof_of_no_deadlock(self) -> bool:
@@ -316,7 +330,13 @@ class _Session:
             self._attempts.get(check),
             proof=self._proofs.get(check),
             initial_only=is_about_initial_states(check, self._subject.system),
+            exhaustive=self._is_exhaustive(check),
         )
+
+    def _is_exhaustive(self, check: Check) -> bool:
+        if self._exploration is None or not self._options.prove:  # then the question is only about the model
+            return False
+        return is_settled_by_exploration(self._exploration, self._subject.system, check)
 
     @cached_property
     def _search(self) -> InvariantSearch:
@@ -332,6 +352,9 @@ class _Session:
             proof_file=options.proof_file,
             status=listener.status,
             explored=self._explored_states,
+            is_costly=lambda: (
+                self._exploration is not None and (self._paced.is_costly or not self._paced.spent)
+            ),
             partial=options.partial,
             cache=options.cache,
             with_switches=not self._question.assumed,
@@ -349,8 +372,11 @@ class _Session:
     def _solve(self, checks: Sequence[Check], first_states: int) -> None:
         """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
         checks = checks if self._options.prove else ()
-        budgets = _NAMED_BUDGET if len(self._question.properties) == 1 else 1
-        scheduler = Scheduler(budgets * self._options.budget)
+        budget = self._options.budget
+        if len(self._question.properties) == 1:
+            scheduler = Scheduler(_NAMED_BUDGET * budget)
+        else:
+            scheduler = Scheduler(budget, patience=budget * _PATIENCE)
 
         def explore() -> None:
             self._explore(first_states, _FIRST_SECONDS)
@@ -360,11 +386,11 @@ class _Session:
                     break
 
         def rank(seconds: float) -> float:
-            return seconds / max(1, len(checks))
+            return _SEARCH_WEIGHT * seconds / max(1, len(checks))
 
         scheduler.add(ScheduledJob(explore, shares="states", rank=rank, budgeted=False))
         for check in checks:
-            scheduler.add(self._job(check, named=len(checks) > 1))
+            scheduler.add(self._make_job(check, named=len(checks) > 1))
         scheduler.run()
 
     def _is_open(self, check: Check) -> bool:
@@ -375,6 +401,7 @@ class _Session:
             and check in self._attempts
             and check not in self._proofs
             and not self._is_unconstrained(check)
+            and not self._is_exhaustive(check)
         )
 
     def _fails_elsewhere(self, check: Check) -> bool:
@@ -418,17 +445,20 @@ class _Session:
             scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 
-    def _job(self, check: Check, named: bool) -> ScheduledJob:
+    def _make_job(self, check: Check, named: bool) -> ScheduledJob:
         """The search for a proof.  It starts again when the exploration finds a violation.
 
         named  whether messages begin with the name of the check.
         """
         known = self._finding(check).violation
 
-        def restart_if_refuted() -> None:
+        def follow_exploration() -> None:
             nonlocal known
             if known is None and (known := self._finding(check).violation) is not None:
                 raise _Refuted
+            is_late = seconds_spent() > self._options.budget * _NEEDLESS_PROOF_SECONDS
+            if is_late and self._options.proof_file is None and self._is_exhaustive(check):
+                raise BudgetSpent
 
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
@@ -446,7 +476,10 @@ class _Session:
         def rank(seconds: float) -> float:
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
-        return ScheduledJob(run, shares="lemmas", rank=rank, on_resume=restart_if_refuted)
+        job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
+        if check.kind is CheckKind.PROPERTY:
+            return replace(job, least_seconds=self._options.budget * _LEAST_PROPERTY_SECONDS)
+        return job
 
     def _needs_explanation(self, violation: Violation) -> bool:
         """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
@@ -491,6 +524,7 @@ class _Session:
         if attempt.violation is not None and self._is_about_other_behaviours(check):
             attempt = ProofAttempt(interrupted=attempt.interrupted)
         if attempt.proved:
+            note_progress()
             assumed = [formula for _, formula in attempt.assumptions]
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
@@ -525,7 +559,7 @@ class _Session:
             or answer.proof is not None
         ):
             return
-        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._problems():
+        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._list_problems():
             return
         if (not self._options.prove and self._subject.model is not None) or self._is_about_other_behaviours(
             check
@@ -547,14 +581,14 @@ class _Session:
 
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._exploration is not None and self._exploration.coverage.states
-        if not explored and INITIAL not in self._problems():
+        if not explored and INITIAL not in self._list_problems():
             if lacks_initial_state(system):
                 why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
             elif lacks_fair_behaviours(system):
                 why = f"in small instances, {NO_FAIR_BEHAVIOUR}"
                 self._vacuity[FAIRNESS] = Finding(Status.NOT_CHECKED, reason=why, hints=(FAIRNESS_HINT,))
-        if INITIAL not in self._problems():
+        if INITIAL not in self._list_problems():
             self._warn(tuple(idle_actions(system)))
 
     def _announce(self, check: Check) -> None:

@@ -11,8 +11,9 @@ from typing import Final
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, distinct
-from tlaverify.search.graph.facts.helpers import Helpers
+from tlaverify.search.graph.facts.helpers import Helpers, is_large
 from tlaverify.search.graph.facts.library_facts import triggered_facts
+from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
 from tlaverify.search.infer.problem.counting import without_counting
 from tlaverify.solvers.schedule.result import HORIZONS
@@ -80,6 +81,17 @@ def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, primed=cell.plan.premises)
 
 
+def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
+    facts, system = cell.plan.facts, cell.builder.problem.system
+    if OPERATORS in facts:
+        yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
+    elif cell.key.column == NEXT and is_large(system):
+        return  # all actions together have too many uses, and the row is split if it matters
+    elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
+        yield replace(cell.plan, facts=(*facts, OPERATORS))
+
+
 def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
     if not cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=_UNTYPED)
@@ -118,6 +130,7 @@ def _assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
     """Premises that suffice in small instances may not suffice in all."""
     if not cell.quorum_facts:
         yield cell.with_all_premises()
+        yield from _toggle_operator_facts(replace(cell, plan=cell.with_all_premises()))
 
 
 def _run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:
@@ -167,6 +180,7 @@ class Rung:
 
 LADDER: Final = (
     Rung("next-state", Depth.GLANCE, _assume_next_state),
+    Rung("operator-facts", Depth.GLANCE, _toggle_operator_facts),
     Rung("untyped", Depth.BRIEF, _encode_without_types),
     Rung("horizons", Depth.BRIEF, _bound_instances),
     Rung("hidden-helpers", Depth.BRIEF, _hide_helpers, for_columns=True),

@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from tlaverify.kernel.binders import bind, lambda_
 from tlaverify.kernel.mentions import mentions_next, reached, variables_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -22,10 +23,12 @@ from tlaverify.kernel.term import (
     disjunction,
     is_builtin,
     negation,
+    ref,
 )
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.grammar.choices import choose_extremum
 from tlaverify.search.properties.enabling import without_enabled
 from tlaverify.search.properties.graphs import StateGraph, StepTable
 from tlaverify.search.properties.parts import (
@@ -106,14 +109,19 @@ class Reducer:
         if isinstance(claim, Initially):
             return Reduced(part)
         if isinstance(claim, Always):
-            return self._safety(part, claim, mapped)
+            return self._reduce_safety(part, claim, mapped)
         ranking = self._learn(part, self._fairness)
-        return None if ranking is None else self._of_ranking(part, claim, ranking)
+        return None if ranking is None else self._state_premises(part, claim, ranking)
 
     def is_false(self, reduced: Reduced) -> StateGraph | None:
         """A graph in which a premise is false, if there is one."""
         premises = (*reduced.states, *reduced.steps)
         return next((g for g in self.graphs if any(g.truth(p, {}).false for p in premises)), None)
+
+    def list_unranked_actions(self, part: PropertyPart) -> tuple[str, ...]:
+        """After ``reduce`` has failed for the part: the actions that no measure covers."""
+        learner = self._learners.get((part, len(self.graphs)))
+        return () if learner is None else learner.list_unranked_actions()
 
     def missing_fairness(self, part: PropertyPart) -> list[FairAction]:
         """FairAction conditions for actions of the system with which the part would have a ranking."""
@@ -174,7 +182,7 @@ class Reducer:
             return self._learners[key].learn([*fairness, *claim.fair])
         return None
 
-    def _safety(self, part: PropertyPart, claim: Always, mapped: bool) -> Reduced:
+    def _reduce_safety(self, part: PropertyPart, claim: Always, mapped: bool) -> Reduced:
         formula, definitions = claim.formula, self.system.definitions
         is_action = mentions_next(formula, definitions)
         if claim.trigger != TRUE:
@@ -183,7 +191,7 @@ class Reducer:
                 for stable in (claim.trigger,) if is_action else (formula, claim.trigger):
                     stays = builtin("=>", stable, primed(stable))
                     if not table.holds(formula) and table.holds(stays):
-                        return self._from_trigger(part, claim, stable)
+                        return self._reduce_from_trigger(part, claim, stable)
         whole = (for_all(part.bounds, formula),)
         if not is_action:
             return Reduced(part, states=whole)
@@ -191,7 +199,7 @@ class Reducer:
         if not (
             mapped and self.is_refinement and self.graphs and not part.bounds and is_builtin(step, "[]_")
         ):
-            tables = tuple(self._tables(formula))
+            tables = tuple(self._tabulate_choices(formula))
             return Reduced(part, steps=(implies(tables, whole[0]),), tables=tables)
         actions = step_map(
             self.system, step, self.graphs, [p.term for p in self._vocabulary.predicates if not p.term.free]
@@ -202,7 +210,7 @@ class Reducer:
     def _vocabulary(self) -> RankingVocabulary:
         return RankingVocabulary(self.system, self._types, (), self.variables)
 
-    def _tables(self, formula: Term) -> Iterator[Term]:
+    def _tabulate_choices(self, formula: Term) -> Iterator[Term]:
         """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""
         definitions = self.system.own
         calls = (
@@ -224,13 +232,13 @@ class Reducer:
             if len(results) == 1 and isinstance(result := results.pop(), int):
                 yield builtin("=", call, Num(result))
 
-    def _from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
+    def _reduce_from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
         links = [builtin("=>", a, b) for a, b in ((claim.trigger, stable), (stable, claim.formula)) if a != b]
         premises = [for_all(part.bounds, p) for p in (*links, builtin("=>", stable, primed(stable)))]
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
-    def _of_ranking(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
+    def _state_premises(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
         definitions, facts = self.system.definitions, ranking.facts
         kept, pending = conjunction(ranking.kept), conjunction(ranking.pending)
         states, steps = [], []
@@ -245,10 +253,37 @@ class Reducer:
             steps.append(implies(known, for_all(component.bounds, component.premise)))
         regions = [for_some(c.bounds, c.region) for c in ranking.components if isinstance(c, Helpful)]
         start = [f for f in facts[: 1 + len(ranking.later)] if not mentions_next(f, definitions)]
+        regions += self._find_end_of_chain(part, ranking, start)
         states.append(implies(start, disjunction(regions)))
         states += [c.finite for c in ranking.components if isinstance(c, Shrinking)]
         closed = [tuple(for_all(part.bounds, p) for p in premises) for premises in (states, steps)]
         return Reduced(part, closed[0], closed[1], ranking=ranking)
+
+    def _find_end_of_chain(self, part: PropertyPart, ranking: Ranking, start: list[Term]) -> list[Term]:
+        """If processes wait for each other: that the least, or the greatest, pending one can take a step.
+
+        This only names a witness for "some process can".  A solver cannot find it, as that takes induction.
+        """
+        if len(part.bounds) != 1 or (domain := part.bounds[0].domain) is None:
+            return []
+        definitions, table = self.system.definitions, StepTable.of(self.graphs).under(part.bounds)
+        pending = bind(Binder.FILTER, part.bounds, conjunction(ranking.pending))
+        for helpful in ranking.components:
+            if not isinstance(helpful, Helpful) or [b.domain for b in helpful.bounds] != [domain]:
+                continue
+            process = helpful.bounds[0].symbol
+            is_numbered = is_builtin(unfold_head(domain, definitions), "..")
+            own_step = substitute(helpful.region, {process: ref(part.bounds[0].symbol)})
+            if not is_numbered or table.holds(implies(start, own_step)):
+                continue
+            for least in (True, False):
+                end = choose_extremum(pending, lambda_([process], ref(process)), least)
+                moves = conjunction(
+                    [builtin("\\in", end, domain), substitute(helpful.region, {process: end})]
+                )
+                if table.holds(implies(start, moves)):
+                    return [moves]
+        return []
 
 
 def on_step(fact: Term, system: TransitionSystem) -> list[Term]:

@@ -42,9 +42,12 @@ PROVE
   IN  /\ {r} \in Seq({{{r}[{k}] : {k} \in DOMAIN {r}}})
       /\ Len({r}) <= Len({s})
       /\ \A {i} \in 1 .. Len({r}) : {at}[{i}] \in {i} .. Len({s}) /\ {r}[{i}] = {s}[{at}[{i}]] /\ ({kept})
+      /\ Len({r}) > 0 => {at}[1] \in 1 .. Len({s}) /\ {r}[1] = {s}[{at}[1]]
+      /\ Len({r}) > 1 => {at}[2] \in ({at}[1] + 1) .. Len({s}) /\ {r}[2] = {s}[{at}[2]]
       /\ \A {i}, {k} \in 1 .. Len({r}) : {i} < {k} => {at}[{i}] < {at}[{k}]
       /\ \A {k} \in 1 .. Len({s}) :
            ({passes}) => \E {i} \in 1 .. Len({r}) : {at}[{i}] = {k} /\ {r}[{i}] = {s}[{k}]"""
+"""The first two positions are spelled out, because a claim about the length alone mentions no element."""
 
 
 def selection_units(
@@ -57,7 +60,7 @@ def selection_units(
     """
     names = {name: unused_name(name, taken) for name in _NAMES}
     proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
-    statements = _statements(system, formulas, names["SelectedIndices"], taken, write)
+    statements = _state_theorems(system, formulas, names["SelectedIndices"], taken, write)
     own = [
         ModuleUnit("THEOREM", unused_name(f"Selection{i}", taken), s, proof)
         for i, s in enumerate(statements, 1)
@@ -73,7 +76,7 @@ def selection_units(
     ], own
 
 
-def _statements(
+def _state_theorems(
     system: TransitionSystem,
     formulas: Iterable[Term],
     indices: str,
@@ -81,7 +84,7 @@ def _statements(
     write: Callable[[Term], str],
 ) -> Iterator[str]:
     """Yield a statement for each test, for all sequences and parameters."""
-    for operator in {canonical(found): found for found in _selections(system, formulas)}.values():
+    for operator in {canonical(found): found for found in _find_selections(system, formulas)}.values():
         names = {n: free_name(n, taken.__contains__, first=2) for n in ("s", "r", "at", "i", "k")}
         values = [free_name(f"v{n}", taken.__contains__, "_") for n in range(1, len(operator.params))]
         call = beta(operator, tuple(map(_make_placeholder, (names["s"], *values))))
@@ -97,7 +100,7 @@ def _statements(
         )
 
 
-def _selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
+def _find_selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[Lambda]:
     """Each call as an operator of its sequence, and of the values that its test uses."""
     for whole in reached(formulas, system.definitions):
         for call in subterms(whole):

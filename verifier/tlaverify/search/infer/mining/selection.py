@@ -8,11 +8,12 @@ from itertools import cycle, islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import checkpoint
+from tlaverify.kernel.meter import Operation, charge, checkpoint
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.search.engine.turns import seconds_spent
 from tlaverify.search.infer.mining.clauses import ClauseMiner
-from tlaverify.search.infer.mining.counters import counter_equations, sums_of_counters
+from tlaverify.search.infer.mining.conjectures import Conjectures
+from tlaverify.search.infer.mining.counters import sums_of_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.splicing import Spliced, Splicer
@@ -38,10 +39,9 @@ _GROUP: Final = 20
 Against a single one, many clauses fit by chance.
 """
 _MAX_TRIALS: Final = 5
-"""The lemmas that are tried in a row against the counterexamples of one action.
-
-Each may start a search for its own support.
-"""
+"""The lemmas that are tried in a row against the counterexamples of one action."""
+_NODES_PER_CONJECTURE: Final = 10
+"""The average cost of compiling a conjecture and testing it in a few states."""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good.
 
@@ -83,8 +83,25 @@ class Mine:
         ]
 
     @cached_property
-    def equations(self) -> list[Term]:
-        return list(filter(self.is_true, counter_equations(self.paths, self.evidence)))
+    def conjectures(self) -> Conjectures:
+        return Conjectures(self.paths, self.evidence, self._goals)
+
+    def find_conjectures(
+        self, states: Sequence[Spliced], variables: set[Symbol], banned: set[Term]
+    ) -> list[Term]:
+        """True conjectures about these variables that exclude most of the states, the best first."""
+        # Each instance compiles a formula anew, so a few states of one instance sift the many conjectures.
+        few = _spread([spliced for spliced in states if spliced.walks is states[0].walks])
+        counts: dict[Term, int] = {}
+        for formula, read in self.conjectures.variables.items():
+            if read <= variables and formula not in banned and self.splicer.satisfying([formula], few) != few:
+                counts[formula] = len(states) - len(self.splicer.satisfying([formula], states))
+        charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
+        ranked = sorted(counts, key=lambda formula: -counts[formula])
+        tests = (*self.evidence, *self._larger[:2])
+        return list(
+            islice((f for f in ranked if all(w.counterexample(f) is None for w in tests)), _MAX_TRIALS)
+        )
 
     @cached_property
     def clauses(self) -> ClauseMiner:
@@ -103,6 +120,7 @@ class FactSelection:
              on.
     support  for the goal and each lemma, the lemmas that were added for its sake.
     banned   formulas that must not become lemmas.
+    with_clauses  whether to search for clauses if no conjecture fits.  Without that, a failure is quick.
     """
 
     def __init__(
@@ -112,7 +130,13 @@ class FactSelection:
         known: Sequence[Term],
         types: Mapping[Symbol, Sequence[Term]],
         proved: Sequence[Term],
+        *,
+        with_clauses: bool = True,
     ) -> None:
+        self.with_clauses: Final = with_clauses
+        self.seconds = _MAX_SECONDS
+        self.is_late = False
+        """Whether ``complete`` has last failed because it took more than ``seconds``.  It can then go on."""
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
         self.proved: Final = proved
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
@@ -164,17 +188,19 @@ class FactSelection:
 
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
-        deadline = seconds_spent() + _MAX_SECONDS
+        deadline = seconds_spent() + self.seconds
+        self.is_late = False
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
             if seconds_spent() > deadline:
+                self.is_late = True
                 return False
             if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
                 return False
             target = failure[0]
             is_hopeless = (
-                target not in (self._goal, *self._mine.written)
+                target not in (self._goal, *self._known, *self._mine.written)
                 and len(self.support.get(target, ())) >= _MAX_SUPPORT
             )
             if (is_hopeless or not self._exclude(*failure)) and not self.drop(target):
@@ -183,15 +209,17 @@ class FactSelection:
         return True
 
     def drop(self, lemma: Term) -> bool:
-        """Ban a lemma.  Returns False if it is the goal."""
+        """Ban a lemma.  Returns False if it is the goal, or if all steps assume it."""
         self.banned.add(lemma)
         self._dropped += 1
-        return lemma != self._goal
+        return lemma != self._goal and lemma not in self._known
 
     def strengthen(self, target: Term, action: int | None) -> bool:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
         if self._strengthen(target, action):
             return True
+        if not self.with_clauses:
+            return False
         if target == self._goal:  # it cannot be dropped, so it is worth more tries
             # Each try draws new states; two of them splice a state with itself.
             return any(self._strengthen(target, action, repeat) for repeat in (True, False, True))
@@ -214,7 +242,12 @@ class FactSelection:
     def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
         for number in splicer.actions_on(target) if action is None else [action]:
-            splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES, repeat=repeat)
+            splicer.splice(
+                self._invariant,
+                splicer.causes(target, [number]),
+                (5 if self.with_clauses else 2) * TRIES,
+                repeat=repeat,
+            )
             states = splicer.satisfying(self._invariant)
             for undefined in (False, True):
                 found = splicer.counterexamples(target, states, number, undefined)
@@ -284,9 +317,22 @@ class FactSelection:
 
         counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
-        if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
-            counts |= count([*mine.clauses.find_excluding(states, causes, self.banned), *mine.equations])
+
+        def has_perfect_lemma() -> bool:
+            return any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items())
+
+        if not has_perfect_lemma():
+            counts |= count(mine.find_conjectures(group, causes, self.banned))
+        if self.with_clauses and not has_perfect_lemma():
+            counts |= count(
+                [
+                    *mine.clauses.find_excluding(states, causes, self.banned),
+                    *filter(mine.is_true, mine.conjectures.laws),
+                ]
+            )
         if not any(counts.values()):
+            counts |= count(mine.find_conjectures(group, set(mine.system.variables), self.banned))
+        if self.with_clauses and not any(counts.values()):
             counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None

@@ -30,15 +30,17 @@ from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.sorts import Sort
-from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import cardinality_of
 from tlaverify.search.infer.grammar.families import pairwise_intersection
+from tlaverify.search.infer.premises.constant_types import read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import unused_name
-from tlaverify.search.infer.problem.sums import sums_in
 
 
 def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
@@ -52,20 +54,25 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     stated = {part for s in system.assumed for part in subterms(s)}
     denied = [part.args[0] for s in system.assumed for part in conjuncts(s) if is_builtin(part, "~")]
     stated.update(builtin("\\notin", *t.args) for t in denied if is_builtin(t, "\\in"))  # the parser writes ~
-    found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
-    found += _tables(system, used, examples)
+    found = [
+        *_describe_constants(system, examples),
+        *_describe_operators(system, goal),
+        *_relate_constants(system, examples),
+    ]
+    found += _describe_tables(system, used, examples)
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
     counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
-    added = any(found.over == "set" for found in sums_in([system.next, goal], system.definitions))
-    if counted or added or (counts_down and cardinality_of(system) is not None):
+    added = any(fold.over == "set" for _, fold in find_folds([system.next, goal], system))
+    chooses = find_choices((system.next, goal), system) and cardinality_of(system) is not None
+    if counted or added or chooses or (counts_down and cardinality_of(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
-    found += [f for s in sets if s in chosen and holds_in_model(system, f := _nonempty(s))]
+    found += [f for s in sets if s in chosen and holds_in_model(system, f := _state_nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
 
 
@@ -98,16 +105,18 @@ def switches(system: TransitionSystem) -> list[Term]:
 
 def orders(system: TransitionSystem, goals: Term) -> list[Term]:
     """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout <= Lease``."""
-    ascending = sorted(_numbers(system, goals).items(), key=lambda item: item[1])
+    ascending = sorted(_select_numbers(system, goals).items(), key=lambda item: item[1])
     return [builtin("<" if a < b else "<=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
 
 
 def numeric_values(system: TransitionSystem, goals: Term) -> list[Term]:
     """Fix each number to its value in the model.  A proof that assumes this is not about every size."""
-    return [builtin("=", ref(constant), Num(value)) for constant, value in _numbers(system, goals).items()]
+    return [
+        builtin("=", ref(constant), Num(value)) for constant, value in _select_numbers(system, goals).items()
+    ]
 
 
-def _numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
+def _select_numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
     """The natural numbers of the model, without those that only its constraints use."""
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
     used = symbols_in(builtin("/\\", system.specification, goals), system.definitions)
@@ -122,7 +131,7 @@ def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[
     if not isinstance(system, SystemWithExamples):
         return []
     own = system.examples
-    empty: list[Term] = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    empty: list[Term] = [_state_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
     return choices(system, others) or empty
 
 
@@ -141,7 +150,7 @@ def excluding_orders(system: TransitionSystem, others: Mapping[Symbol, Value]) -
     return [*(weak or strict)]
 
 
-def _nonempty(set_: Term) -> Term:
+def _state_nonempty(set_: Term) -> Term:
     return builtin("~", builtin("=", set_, builtin("{}")))
 
 
@@ -153,8 +162,8 @@ def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
     return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
 
 
-def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    """The types of numbers, Booleans, functions and sets, and the formulas about families of sets."""
+def _describe_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    """The type of each constant, and the formulas about families of sets and about graphs."""
     sorts = sorts_of(system)
     for constant, value in examples.items():
         term = ref(constant)
@@ -168,19 +177,36 @@ def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterato
             yield builtin("\\notin", term, builtin("BOOLEAN"))
         elif isinstance(value, Model | str) and sorts.of(constant).shape == "integer":
             yield builtin("\\notin", term, builtin("Int"))
-        elif isinstance(value, frozenset) and value:
-            if all(isinstance(e, int) for e in value):
-                negative = any(isinstance(e, int) and e < 0 for e in value)
-                yield builtin("\\subseteq", term, builtin("Int" if negative else "Nat"))
-            elif all(isinstance(e, frozenset) for e in value):
-                yield from _family(system, constant, value, examples)
-            elif all(isinstance(e, tuple) and len(e) == 2 for e in value):
-                yield from _graph(system, constant, examples)
-        elif isinstance(value, FiniteFunction):
-            yield from _function(constant, value, examples)
+        elif isinstance(value, frozenset | FiniteFunction) and value:
+            yield from _describe_collection(system, constant, examples)
 
 
-def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _describe_collection(
+    system: SystemWithExamples, constant: Symbol, examples: dict[Symbol, Value]
+) -> Iterator[Term]:
+    value = examples[constant]
+    elements = list(value) if isinstance(value, frozenset) else []
+    if any(isinstance(element, Model | str) for element in elements):
+        return  # a set of names is a type itself
+    are_pairs = elements and all(isinstance(e, tuple) and len(e) == 2 for e in elements)
+    if are_pairs and (graph := list(_describe_graph(system, constant, examples))):
+        yield from graph
+        return
+    type_ = read_constant_type(system, constant, examples)
+    if is_builtin(type_, "SUBSET"):
+        yield builtin("\\subseteq", ref(constant), type_.args[0])
+    elif type_ is not None:
+        yield builtin("\\in", ref(constant), type_)
+    if is_builtin(type_, "Seq"):
+        yield builtin("~", builtin("=", ref(constant), builtin("<<>>")))
+    members = [element for element in elements if isinstance(element, frozenset)]
+    if members and members == elements and all(a & b for a in members for b in members):
+        yield pairwise_intersection(system, ref(constant))
+
+
+def _describe_graph(
+    system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]
+) -> Iterator[Term]:
     """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
     names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
@@ -195,27 +221,7 @@ def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Val
             return
 
 
-def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    r"""``Next \in [Node -> Node]``, or ``[Node -> SUBSET Node]``, for constant sets."""
-    sets = [(c, v) for c, v in examples.items() if isinstance(v, frozenset) and v]
-    arguments = next((c for c, elements in sets if elements == domain(value)), None)
-    if arguments is None:
-        return
-    values = frozenset(pairs(value).values())
-    if all(isinstance(v, int) and v >= 0 for v in values):
-        yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), builtin("Nat")))
-    members = [v for v in values if isinstance(v, frozenset)]
-    for other, elements in sets:
-        if values <= elements:
-            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), ref(other)))
-            return
-        if len(members) == len(values) and any(members) and all(m <= elements for m in members):
-            whole = builtin("SUBSET", ref(other))
-            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), whole))
-            return
-
-
-def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
+def _describe_operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
     r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
     sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
     kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
@@ -240,7 +246,7 @@ def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
             yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
 
 
-def _tables(
+def _describe_tables(
     system: SystemWithExamples, used: Iterable[Symbol], examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
     r"""``\A x \in Keys : Owner(x) \in Node``, for a table ``Owner(k) == CASE k = "k1" -> ...``.
@@ -263,21 +269,7 @@ def _tables(
             yield from (fact for fact in facts if holds_in_model(system, fact))
 
 
-def _family(
-    system: SystemWithExamples, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
-) -> Iterator[Term]:
-    """``Quorum \\subseteq SUBSET Node``, and that any two quorums meet."""
-    members = [e for e in value if isinstance(e, frozenset)]
-    union = frozenset[Value]().union(*members)
-    for other, whole in examples.items():
-        if isinstance(whole, frozenset) and whole >= union and whole:
-            yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
-            break
-    if all(a & b for a in members for b in members):
-        yield pairwise_intersection(system, ref(constant))
-
-
-def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
     r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
     sorts = sorts_of(system)
 

@@ -27,6 +27,7 @@ from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.apart import apart_from_reachable
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.stages.conjectured import with_conjectures, with_conjectures_first
 from tlaverify.search.invariance.stages.mined import (
     with_constants_from_numerals,
     with_mined_lemmas,
@@ -35,6 +36,7 @@ from tlaverify.search.invariance.stages.mined import (
 from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas
+from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
     as_consequence,
@@ -91,6 +93,8 @@ def _learn_or_mine(run: InferenceRun) -> Inference | None:
 STAGES: Final = (
     Stage("no-lemmas", without_lemmas),
     Stage("constants-from-numerals", with_constants_from_numerals, for_steps=False),
+    Stage("proposed-lemmas", with_proposed_lemmas),
+    Stage("conjectures", with_conjectures_first, for_steps=False),
     Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", with_fewer_types),
     Stage("enumeration", by_enumeration, for_steps=False),
@@ -99,7 +103,7 @@ STAGES: Final = (
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
     Stage("proved-lemmas", with_proved_lemmas, for_invariants=False),
-    Stage("proposed-lemmas", with_proposed_lemmas),
+    Stage("conjectures", with_conjectures, for_steps=False),
     Stage("other-types", with_other_types),
     Stage("late-mining", with_mined_lemmas, for_steps=False),
     Stage("own-predicates-by-prover", without_circuit),
@@ -143,7 +147,11 @@ def infer(
         return replace(run.partial(), interrupted=True)
     except BudgetSpent:
         found = run.best if isinstance(run.best, Synthesised) else run.partial()
-        return replace(found, spent=budget) if isinstance(found, Inconclusive) else found
+        return (
+            explain_open_goal(run, replace(found, spent=budget)) if isinstance(found, Inconclusive) else found
+        )
+    if isinstance(result, Inconclusive):
+        return explain_open_goal(run, result)
     if isinstance(result, Synthesised) and not result.checked.unproved:
         run.shared.add(result)
     if possibly_inconsistent and isinstance(result, Synthesised) and not result.checked.unproved:

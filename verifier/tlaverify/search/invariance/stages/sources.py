@@ -31,14 +31,14 @@ def _propose_hints(run: InferenceRun) -> Sequence[Term]:
     return run.problem.additions.hints
 
 
-LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, Depth.FULL),)
+LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, Depth.THOROUGH),)
 
 
 def with_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
     """Try the predicates of one source after the other."""
     for source in LEMMA_SOURCES:
         if predicates := source.propose(run):
-            pause(Cost.PROOF)
+            pause(Cost.WRITTEN)
             run.on_status(f"trying the {source.name}")
             if found := prove_with_predicates(run, run.problem, predicates, source.depth):
                 return found
@@ -54,7 +54,7 @@ def prove_with_predicates(
         proof = model.propose_consequence(problem, kept, Depth.BRIEF) or model.propose_predicates(
             problem, kept
         )
-        failed = proof.find_failure(depth)
+        failed = proof.find_failure(depth, locate=True)
         if failed is None:
             return try_proof(proof, depth)
         names = [conjunct.name for conjunct in proof.lemmas.values()]
