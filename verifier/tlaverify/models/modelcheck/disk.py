@@ -14,7 +14,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from tlaverify.models.evaluate.values import Function, Value
-from tlaverify.models.states.cells import Memo, StateCell, StateLayout
+from tlaverify.models.states.cells import StateCell, StateLayout
+from tlaverify.models.states.memo import Memo
 
 _KEYS_PER_BLOCK: Final = 20_000
 _MIN_VALUES: Final = 20_000

@@ -7,8 +7,9 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.modelcheck.trees import Forest
-from tlaverify.models.states.cells import CellSet, Memo, Projection, StateLayout
+from tlaverify.models.states.cells import CellSet, Projection, StateLayout
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.tracking import Tracker
 

@@ -29,7 +29,7 @@ from tlaverify.models.modelcheck.tableau import Automaton, StreettPair, automata
 from tlaverify.models.modelcheck.temporal import Ltl, both
 from tlaverify.models.modelcheck.value_log import NotShared
 from tlaverify.models.modelcheck.workers import MAX_CHUNKS, WaveWorkers
-from tlaverify.models.states.cells import Memo
+from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.problems import NotExplored
 
 _Edges: TypeAlias = Mapping[int, Sequence[int]]

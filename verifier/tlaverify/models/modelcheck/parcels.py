@@ -11,7 +11,8 @@ from typing import Any, Final, NamedTuple, TypeAlias
 
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.value_log import ValueTable
-from tlaverify.models.states.cells import Memo, StateLayout
+from tlaverify.models.states.cells import StateLayout
+from tlaverify.models.states.memo import Memo
 
 KeyChange: TypeAlias = Callable[[Iterable[int]], list[int]]
 MapKeys: TypeAlias = Callable[[Any, KeyChange], Any]

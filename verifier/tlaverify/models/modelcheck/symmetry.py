@@ -16,7 +16,8 @@ from typing import Final, TypeAlias
 from zlib import crc32
 
 from tlaverify.models.evaluate.values import ORDER, Function, Value, to_text
-from tlaverify.models.states.cells import Memo, StatePart
+from tlaverify.models.states.cells import StatePart
+from tlaverify.models.states.memo import Memo
 
 Permutation: TypeAlias = "Mapping[Value, Value]"
 _Candidates: TypeAlias = frozenset[int]

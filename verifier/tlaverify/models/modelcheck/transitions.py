@@ -19,8 +19,9 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, 
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
 from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
-from tlaverify.models.states.cells import CellSet, Memo, Projection
+from tlaverify.models.states.cells import CellSet, Projection
 from tlaverify.models.states.explore import State
+from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import TrackedState

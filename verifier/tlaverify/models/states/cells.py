@@ -15,12 +15,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from operator import getitem
-from typing import Any, Final, Protocol, TypeAlias, TypeVar
+from typing import Any, Final, Protocol, TypeAlias
 
 from tlaverify.models.evaluate.values import Function, Value, pairs, to_text
+from tlaverify.models.states.memo import Memo
 
-K = TypeVar("K")
-V = TypeVar("V")
 CellSet: TypeAlias = int
 """One bit for the index of each cell."""
 
@@ -28,21 +27,6 @@ _MAX_CELLS: Final = 128
 """The number of cells into which one variable may be split."""
 _MAX_DEPTH: Final = 4
 _RECENT_FUNCTIONS: Final = 1024
-
-
-class Memo(dict[K, V]):
-    """The results of a function.  It starts anew when it has ``size`` of them."""
-
-    __slots__ = ("_find", "_size")
-
-    def __init__(self, find: Callable[[K], V], size: int | None = None) -> None:
-        self._find, self._size = find, size
-
-    def __missing__(self, key: K) -> V:
-        if len(self) == self._size:
-            self.clear()
-        found = self[key] = self._find(key)
-        return found
 
 
 @dataclass(slots=True, eq=False)

@@ -10,8 +10,9 @@ from collections.abc import Callable, Iterable
 from typing import Any, Final, TypeAlias
 
 from tlaverify.models.evaluate.values import Function, Value, pairs
-from tlaverify.models.states.cells import CellSet, Memo, StateLayout, StatePart
+from tlaverify.models.states.cells import CellSet, StateLayout, StatePart
 from tlaverify.models.states.compile.computed import apply, update
+from tlaverify.models.states.memo import Memo
 
 CellPath: TypeAlias = Any
 """The index of a variable, or a tuple of that index and arguments: ``(2, p, q)`` for ``f[p][q]``."""

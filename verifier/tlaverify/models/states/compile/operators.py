@@ -21,7 +21,6 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.rules import STRICT
 from tlaverify.models.evaluate.values import LazySet, Value, function
-from tlaverify.models.states.cells import Memo
 from tlaverify.models.states.compile import tracked
 from tlaverify.models.states.compile.binders import comprehension
 from tlaverify.models.states.compile.cases import cases
@@ -29,6 +28,7 @@ from tlaverify.models.states.compile.entries import is_applied_lazily
 from tlaverify.models.states.compile.membership import kind_in, member_of
 from tlaverify.models.states.compile.updates import update
 from tlaverify.models.states.compile.views import SIMPLE, CodeScope
+from tlaverify.models.states.memo import Memo
 from tlaverify.models.systems.unfold import components
 
 if TYPE_CHECKING:
