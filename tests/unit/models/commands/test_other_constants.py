@@ -42,3 +42,22 @@ Fits == [][used' <= Hard]_used"""
     folder.module("Pool", body, "SPECIFICATION Spec\nCONSTANTS Soft = 2 Hard = 5\nPROPERTY Fits")
     assert folder.verify("infer Pool.tla -p Fits") == 10
     assert "ASSUME Soft <= Hard" in folder.output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("assumed", "step", "invariant"),
+    [
+        ("TRUE", r"x < Len(W) /\ x + 5 \notin Q /\ x' = x + 1", r"x \in 0..2"),
+        (r"W \in Seq(Int) /\ Q \subseteq Int", r"x' \in Q \/ \E i \in DOMAIN W : x' = W[i]", "x >= 0"),
+        ("TRUE", r"x' \in 0..Limit \/ x' = R.size", r"x \in 0..Limit"),
+    ],
+)
+def test_the_type_of_a_constant_hides_no_violation(
+    folder: Folder, assumed: str, step: str, invariant: str
+) -> None:
+    body = f"CONSTANTS W, Q, R, Limit\nASSUME {assumed}\nVARIABLE x\nInit == x = 0\nNext == {step}\n"
+    values = "CONSTANTS W <- Two R <- Row Q = {1} Limit = 3"
+    body += f"Two == <<1, 2>>\nRow == [size |-> 2]\nInv == {invariant}"
+    folder.module("M", body, f"INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE {values}")
+    assert folder.verify("infer M.tla -p Inv --budget 0.03") in (10, 11), folder.output

@@ -132,7 +132,11 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
             name = re.sub(r"\W", "_", f"{file.stem}_{answer.check.name}")
             head, _, rest = answer.attempt.partial.partition("\n")
             own = file.with_name(f"{name}.tla")
-            write_generated(own, f"{head.replace(f'MODULE {file.stem}', f'MODULE {name}')}\n{rest}")
+            try:
+                write_generated(own, f"{head.replace(f'MODULE {file.stem}', f'MODULE {name}')}\n{rest}")
+            except UsageProblem as problem:  # the user may have gone on with an earlier one
+                console.text(f"the unfinished proof of {answer.check.name} is not saved: {problem}")
+                continue
             console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
 
 

@@ -9,9 +9,21 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import map_children, subterms
-from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
@@ -48,7 +60,39 @@ def read_constant_type(
     type_ = type_of([(0, value)], sets)
     if type_ is None or any(t == builtin("{}") or is_builtin(t, "UNION") for t in subterms(type_)):
         return None  # the model has no example of some part, or no name for a domain
-    return _drop_accidents(type_, written, in_set=False)
+    type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, _list_domains(written, type_))
+    return None if _fixes_length(type_, system, written) else type_
+
+
+def has_stated_type(system: SystemWithExamples, constant: Symbol) -> bool:
+    """Whether an ASSUME gives the type.  A narrower one would exclude values that the author has allowed."""
+    parts = (part for assumption in system.assumed for part in conjuncts(assumption))
+    return any(is_builtin_of(p, ("\\in", "\\subseteq")) and p.args[0] == ref(constant) for p in parts)
+
+
+def _list_domains(written: set[Term], type_: Term) -> set[Term | None]:
+    """The sets whose elements are the arguments of functions.  Such numbers are names."""
+    terms = (*written, *subterms(type_))
+    domains = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.FUNCTION}
+    return domains | {t.args[0] for t in terms if is_builtin(t, "[->]")}
+
+
+def _drop_bounds(type_: Term, system: SystemWithExamples, domains: set[Term | None]) -> Term:
+    """Widen ``0..Limit``, which would assume an order between constants (ADR 067)."""
+    if type_ in domains:
+        return type_
+    if is_builtin(interval := unfold_head(type_, system.definitions), ".."):
+        return builtin("Nat" if isinstance(interval.args[0], Num) else "Int")
+    return map_children(type_, lambda part: _drop_bounds(part, system, domains))
+
+
+def _fixes_length(type_: Term, system: SystemWithExamples, written: set[Term]) -> bool:
+    """Whether the type has tuples that the specification may use as sequences of any length."""
+    measured = [term.args[0] for term in written if is_builtin_of(term, ("Len", "DOMAIN", "Tail"))]
+    if is_builtin(type_, "\\X"):  # a variable may begin with this value
+        return bool(measured)
+    has_tuples = any(is_builtin(part, "\\X") for part in subterms(type_))
+    return has_tuples and any(not variables_in(term, system.definitions) for term in measured)
 
 
 def _drop_accidents(type_: Term, written: set[Term], in_set: bool) -> Term:

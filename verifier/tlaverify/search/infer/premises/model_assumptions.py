@@ -37,7 +37,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import cardinality_of
 from tlaverify.search.infer.grammar.families import pairwise_intersection
-from tlaverify.search.infer.premises.constant_types import read_constant_type
+from tlaverify.search.infer.premises.constant_types import has_stated_type, read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import unused_name
@@ -192,7 +192,7 @@ def _describe_collection(
     if are_pairs and (graph := list(_describe_graph(system, constant, examples))):
         yield from graph
         return
-    type_ = read_constant_type(system, constant, examples)
+    type_ = None if has_stated_type(system, constant) else read_constant_type(system, constant, examples)
     if is_builtin(type_, "SUBSET"):
         yield builtin("\\subseteq", ref(constant), type_.args[0])
     elif type_ is not None:
