@@ -72,7 +72,8 @@ def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) ->
 def test_a_false_invariant_gets_a_skeleton_and_a_counterexample(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns!Few", "--json")
     (few,) = json.loads(said.stdout)["proofs"]
-    assert said.returncode == 11  # a counterexample to induction does not refute the theorem
+    # A counterexample to induction would not refute the theorem, but a behaviour does.
+    assert said.returncode == 10 and "y < 5 is false after 7 steps of Spec" in said.stdout
     assert "OMITTED" in few["proof"]
     assert "Init => y < 5" in few["proof"]
     (left,) = few["open"]

@@ -28,7 +28,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.graph.facts.folds import guess_fold_facts
 from tlaverify.search.graph.facts.sums import write_sum_facts
 from tlaverify.search.graph.facts.writer import FactWriter, OperatorFacts
-from tlaverify.search.infer.grammar.choices import Choice, choose_extremum, find_choices
+from tlaverify.search.infer.grammar.choices import ChoiceOperator, choose_extremum, find_choices
 from tlaverify.search.infer.grammar.equations import cardinality_of, is_known_finite
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import FoldCall, find_folds
@@ -38,7 +38,7 @@ from tlaverify.search.infer.problem.sites import Site, find_sites
 OPERATORS: Final = "operators"
 """Among the facts of a cell, stands for the theorems about the operators in its formulas."""
 
-Use = FoldCall | Choice | Bind
+Use = FoldCall | ChoiceOperator | Bind
 """What a site is: a fold, a choice, or the size of this set comprehension."""
 
 
@@ -80,7 +80,7 @@ def guess_facts(
     writer = FactWriter(problem, site, taken)
     if isinstance(use, Bind):
         yield _write_count_facts(writer, use)
-    elif isinstance(use, Choice):
+    elif isinstance(use, ChoiceOperator):
         yield from _guess_choice_facts(writer, use, holds)
     else:
         has_fixed_step = not variables_in(use.step, problem.system.definitions)
@@ -93,7 +93,7 @@ def guess_facts(
 
 
 def _guess_choice_facts(
-    writer: FactWriter, choice: Choice, holds: Callable[[Term], bool]
+    writer: FactWriter, choice: ChoiceOperator, holds: Callable[[Term], bool]
 ) -> Iterator[OperatorFacts]:
     """That the CHOOSE has a witness if it has a candidate, because the least or the greatest one is."""
     system = writer.problem.system
@@ -128,7 +128,7 @@ def _guess_choice_facts(
 
 
 def _list_bounds(
-    writer: FactWriter, choice: Choice, measure: Lambda, least: bool
+    writer: FactWriter, choice: ChoiceOperator, measure: Lambda, least: bool
 ) -> Iterator[tuple[list[Term], Term, Term]]:
     """Reasons why the extremum of the set T exists, each after its hypotheses and its limit n."""
     candidates, element = writer.refer("T"), fresh("e")

@@ -42,7 +42,7 @@ def choose_extremum(candidates: Term, measure: Lambda, least: bool) -> Bind:
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class ChoiceOperator:
     """A CHOOSE that compares an element with the others.  The site's term is the CHOOSE, or a call for it."""
 
     site: Site
@@ -95,7 +95,7 @@ class Choice:
 
 
 @lru_cache(64)
-def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[Choice]:
+def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[ChoiceOperator]:
     """The choices among parts of the state that the texts mention, directly or through definitions."""
 
     def read(term: Term) -> Bind | None:
@@ -114,7 +114,7 @@ def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[Choi
     ):
         return []
     return [
-        Choice(site, choose)
+        ChoiceOperator(site, choose)
         for site in find_sites(texts, system.definitions, read)
         if (choose := read(site.term))
     ]

@@ -22,7 +22,7 @@ _MAX_LOOKUPS: Final = 24
 """Each key fits many tables, and the comparisons grow with the square of the terms."""
 
 
-class Columns:
+class TermColumns:
     """The paths of a scope, and the terms that are derived from them.
 
     paths     all paths of the system.

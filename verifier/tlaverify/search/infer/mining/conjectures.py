@@ -37,7 +37,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import list_constant_sides, solve_equations, write_equation
 from tlaverify.search.infer.grammar.units import TermUnits
-from tlaverify.search.infer.mining.columns import Columns
+from tlaverify.search.infer.mining.columns import TermColumns
 from tlaverify.search.infer.mining.literals import MinedComparison
 from tlaverify.search.infer.mining.paths import Path, Paths, close
 from tlaverify.search.infer.mining.walks import Walks
@@ -77,7 +77,7 @@ class Conjectures:
         self.shifted: Final = shifted
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
-        tables = (Columns(scope, self._paths, sites, evidence) for scope in sorted(scopes, key=len))
+        tables = (TermColumns(scope, self._paths, sites, evidence) for scope in sorted(scopes, key=len))
         self._scopes = [_ScopeConjectures(table, paths, units, shifted) for table in tables if table.every]
 
     @cached_property
@@ -134,7 +134,7 @@ def _test_labels(term: Term, labels: Sequence[str]) -> Apply:
 class _ScopeConjectures:
     """The conjectures that quantify over one scope.  ``shifted`` are terms such as ``askedAt[c] + Term``."""
 
-    def __init__(self, table: Columns, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
+    def __init__(self, table: TermColumns, paths: Paths, units: TermUnits, shifted: Sequence[Term]) -> None:
         self._table, self._paths, self._units = table, paths, units
         self._shifted = [term for term in shifted if term.free <= {bound.symbol for bound in table.scope}]
         self._numbers = table.select(int)[:_MAX_NUMBERS]
