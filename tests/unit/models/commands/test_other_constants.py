@@ -50,6 +50,7 @@ Fits == [][used' <= Hard]_used"""
     [
         ("TRUE", r"x < Len(W) /\ x + 5 \notin Q /\ x' = x + 1", r"x \in 0..2"),
         (r"W \in Seq(Int) /\ Q \subseteq Int", r"x' \in Q \/ \E i \in DOMAIN W : x' = W[i]", "x >= 0"),
+        (r"\A q \in Q : q \in Int", r"x' \in Q", "x >= 0"),
         ("TRUE", r"x' \in 0..Limit \/ x' = R.size", r"x \in 0..Limit"),
     ],
 )

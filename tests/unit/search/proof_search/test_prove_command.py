@@ -72,8 +72,7 @@ def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) ->
 def test_a_false_invariant_gets_a_skeleton_and_a_counterexample(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns!Few", "--json")
     (few,) = json.loads(said.stdout)["proofs"]
-    # A counterexample to induction would not refute the theorem, but a behaviour does.
-    assert said.returncode == 10 and "y < 5 is false after 7 steps of Spec" in said.stdout
+    assert said.returncode == 11  # a counterexample to induction does not refute the theorem
     assert "OMITTED" in few["proof"]
     assert "Init => y < 5" in few["proof"]
     (left,) = few["open"]
@@ -154,3 +153,13 @@ def test_rules_of_induction_are_added_to_extends(loaded: str, tmp_path: Path, an
     assert "EXTENDS Integers, Sequences, SequenceTheorems\n" in text
     summary = json.loads(verify(loaded, path, "all", "--json").stdout)["summary"]
     assert summary["proved"] == summary["obligations"]
+
+
+@pytest.mark.slow
+def test_a_trace_that_a_liveness_premise_rules_out_refutes_nothing(loaded: str, tmp_path: Path) -> None:
+    theorem = r"THEOREM T == x = 0 /\ [][x = 0 /\ x' = 1]_x /\ <>[](x = 0) => [][x' <= x]_x"
+    path = tmp_path / "Stays.tla"
+    path.write_text(
+        f"---- MODULE Stays ----\nEXTENDS Integers, TLAPS\nVARIABLE x\n{theorem}\n====\n", "utf-8"
+    )
+    assert verify(loaded, path, "prove", "Stays.tla", "--budget", "0.03").returncode == 11

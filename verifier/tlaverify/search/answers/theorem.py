@@ -16,7 +16,10 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
@@ -42,7 +45,7 @@ class PropertyProof:
 def prove_property(
     theorem: ProofContext, path: Path, roots: Sequence[Path], prover: Prover, on_status: Callable[[str], None]
 ) -> PropertyProof | None:
-    """Search for a proof of a theorem in the file ``path``; None unless it is ``Spec => Property``."""
+    """Search for a proof of a theorem in the file ``path``; None if that adds nothing."""
     assert isinstance(theorem.unit, TheoremUnit)
     end, lines = theorem.unit.node.span, theorem.module.source.text.split("\n")
     before = [*lines[: end.end_line - 1], lines[end.end_line - 1][: end.end_column - 1], "===="]
@@ -77,7 +80,9 @@ def prove_property(
         return None
     found = attempt.temporal
     if not attempt.proved:
-        return PropertyProof(attempt)
+        # For an invariant, the strategies have left a skeleton with a counterexample to induction.
+        is_useful = check.kind is CheckKind.PROPERTY and not _may_be_unfair(attempt, system)
+        return PropertyProof(attempt) if is_useful or attempt.interrupted else None
     if found is not None and found.plan is not None:
         module = build_property_proof(replace(found.plan, exact=()))[0]
     else:
@@ -85,6 +90,13 @@ def prove_property(
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
     instances = tuple(unit.instance_of for unit in module.units if unit.instance_of)
     return PropertyProof(attempt, numbered(as_one_proof(module)), extends, instances)
+
+
+def _may_be_unfair(attempt: ProofAttempt, system: TransitionSystem) -> bool:
+    """Whether the attempt has a finite trace that a premise such as ``<>[]P`` may rule out."""
+    if attempt.violation is None or attempt.violation.trace.loop is not None:
+        return False
+    return not looks_machine_closed(Instance(system, {}))
 
 
 def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> ProofAttempt:

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tlaverify.kernel.mentions import reached, symbols_in, variables_in
-from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import children, conjuncts, map_children, subterms
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -49,7 +49,12 @@ def read_constant_type(
         return None
     texts = reached([conjunction([system.init, system.next])], system.own)
     written = {term for text in texts for term in subterms(text)} | set(map(ref, examples))
-    is_sequence = any(is_builtin_of(t, ("Len", "DOMAIN")) and t.args == (ref(constant),) for t in written)
+    has_lengths = any(
+        is_builtin_of(t, ("Len", "Tail")) for d in system.own.values() for t in subterms(d.body)
+    )
+    is_sequence = builtin("DOMAIN", ref(constant)) in written or (
+        has_lengths and _is_passed_on(constant, system)
+    )
 
     def is_usable(name: Term) -> bool:
         if is_sequence and is_builtin(unfold_head(name, system.definitions), ".."):
@@ -61,13 +66,18 @@ def read_constant_type(
     if type_ is None or any(t == builtin("{}") or is_builtin(t, "UNION") for t in subterms(type_)):
         return None  # the model has no example of some part, or no name for a domain
     type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, _list_domains(written, type_))
-    return None if _fixes_length(type_, system, written) else type_
+    has_tuples = any(is_builtin(part, "\\X") for part in subterms(type_))
+    return None if has_tuples and (has_lengths or is_sequence) else type_  # a tuple has a fixed length
 
 
 def has_stated_type(system: SystemWithExamples, constant: Symbol) -> bool:
     """Whether an ASSUME gives the type.  A narrower one would exclude values that the author has allowed."""
-    parts = (part for assumption in system.assumed for part in conjuncts(assumption))
-    return any(is_builtin_of(p, ("\\in", "\\subseteq")) and p.args[0] == ref(constant) for p in parts)
+    for part in (part for assumption in system.assumed for part in conjuncts(assumption)):
+        if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] == ref(constant):
+            return True
+        if {ref(constant), builtin("Int")} <= set(subterms(part)):  # as in ``\A q \in Q : q \in Int``
+            return True
+    return False
 
 
 def _list_domains(written: set[Term], type_: Term) -> set[Term | None]:
@@ -86,13 +96,10 @@ def _drop_bounds(type_: Term, system: SystemWithExamples, domains: set[Term | No
     return map_children(type_, lambda part: _drop_bounds(part, system, domains))
 
 
-def _fixes_length(type_: Term, system: SystemWithExamples, written: set[Term]) -> bool:
-    """Whether the type has tuples that the specification may use as sequences of any length."""
-    measured = [term.args[0] for term in written if is_builtin_of(term, ("Len", "DOMAIN", "Tail"))]
-    if is_builtin(type_, "\\X"):  # a variable may begin with this value
-        return bool(measured)
-    has_tuples = any(is_builtin(part, "\\X") for part in subterms(type_))
-    return has_tuples and any(not variables_in(term, system.definitions) for term in measured)
+def _is_passed_on(constant: Symbol, system: SystemWithExamples) -> bool:
+    """Whether the module uses the constant as a whole, and not only in ``constant[x]``."""
+    terms = (term for definition in system.own.values() for term in subterms(definition.body))
+    return any(ref(constant) in children(term) and not is_builtin(term, "APPLY") for term in terms)
 
 
 def _drop_accidents(type_: Term, written: set[Term], in_set: bool) -> Term:

@@ -189,10 +189,11 @@ def _describe_collection(
     if any(isinstance(element, Model | str) for element in elements):
         return  # a set of names is a type itself
     are_pairs = elements and all(isinstance(e, tuple) and len(e) == 2 for e in elements)
-    if are_pairs and (graph := list(_describe_graph(system, constant, examples))):
+    is_typed = has_stated_type(system, constant)
+    if are_pairs and not is_typed and (graph := list(_describe_graph(system, constant, examples))):
         yield from graph
         return
-    type_ = None if has_stated_type(system, constant) else read_constant_type(system, constant, examples)
+    type_ = None if is_typed else read_constant_type(system, constant, examples)
     if is_builtin(type_, "SUBSET"):
         yield builtin("\\subseteq", ref(constant), type_.args[0])
     elif type_ is not None:
