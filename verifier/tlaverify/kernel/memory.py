@@ -4,7 +4,12 @@ from __future__ import annotations
 
 import contextlib
 import sys
+from functools import lru_cache
 from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from psutil import Process
 
 _CONTROL_GROUPS = (
     ("/sys/fs/cgroup", "memory.max", "anon"),
@@ -18,9 +23,17 @@ def resident(pid: int) -> int | None:
     import psutil  # a run that the cache answers never needs it
 
     try:
-        return psutil.Process(pid).memory_info().rss >> 20
+        return _process(pid).memory_info().rss >> 20
     except (psutil.Error, OSError):
         return None
+
+
+@lru_cache(64)
+def _process(pid: int) -> Process:
+    """A worker asks after each obligation, and creating this object takes longer than reading the size."""
+    import psutil
+
+    return psutil.Process(pid)
 
 
 def available() -> int | None:
