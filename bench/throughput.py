@@ -1,9 +1,9 @@
 """Count the states that TLC and ``verify check`` find in the same CPU time, on one core.
 
-    python -m bench throughput CHECKOUTS CLASSPATH [--seconds 60] [--answers FILE] [--only TEXT] [--small]
+    python -m bench throughput CHECKOUTS CLASSPATH [--seconds 60] [--only TEXT] [--small]
 
-``models/large.tsv`` lists the models.  The checkout of OWNER/NAME is CHECKOUTS/OWNER+NAME.  FILE keeps TLC's
-figures for the next run.  With ``--small``, both tools finish each model with smaller constants, and the exit
+``models/large.tsv`` lists the models.  The checkout of OWNER/NAME is CHECKOUTS/OWNER+NAME.
+With ``--small``, both tools finish each model with smaller constants, and the exit
 code is 1 unless they have the same verdicts and numbers of states.
 
 ``--cluster ADDRESS`` prints the CPU seconds of one job, and of the main process, the scheduler and the
@@ -13,13 +13,13 @@ workers for the same states.  Then follow the main process's share, and the gain
 from __future__ import annotations
 
 import argparse
-import json
 import os
 import re
 import subprocess
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from operator import sub
 from pathlib import Path
 from statistics import geometric_mean
@@ -134,12 +134,10 @@ def main() -> int:
     parser.add_argument("checkouts", type=Path)
     parser.add_argument("class_path")
     parser.add_argument("--seconds", type=int, default=60)
-    parser.add_argument("--answers", type=Path)
     parser.add_argument("--only", default="")
     parser.add_argument("--small", action="store_true")
     parser.add_argument("--cluster", metavar="ADDRESS")
     given = parser.parse_args()
-    known = json.loads(given.answers.read_bytes()) if given.answers and given.answers.exists() else {}
     ratios, agree = [], True
     for row in Path(__file__).with_name("models").joinpath("large.tsv").read_text("utf-8").splitlines():
         if row.startswith("#") or not re.search(given.only, row):
@@ -153,11 +151,10 @@ def main() -> int:
         if given.small:
             agree &= compare_small(*model, constants, given.class_path, given.seconds)
             continue
-        if (key := f"{given.seconds} {config}") not in known:
-            known[key] = run_tlc(*model, given.class_path, given.seconds)
-            if given.answers:
-                given.answers.write_text(json.dumps(known), encoding="utf-8")
-        tlc, ours = Progress(*known[key]), run_verify(*model, given.seconds)
+        # Both run at the same time, because the speed of a shared machine changes from minute to minute.
+        with ThreadPoolExecutor() as pool:
+            running = pool.submit(run_tlc, *model, given.class_path, given.seconds)
+            ours, tlc = run_verify(*model, given.seconds), running.result()
         ratios.append(ours.states / tlc.states)
         states, memory = f"{ours.states:,} | {tlc.states:,}", f"{ours.mebibytes:,} | {tlc.mebibytes:,}"
         print(f"| {Path(module).stem} | {states} | {ratios[-1]:.2f} | {memory} |", flush=True)

@@ -61,6 +61,13 @@ _ELEMENTS_PER_TRANSITION: Final = 3
 """So many elements of a new value count as one transition.  This is an estimate, not a measurement."""
 _MIN_SPILL: Final = 50_000
 """With fewer states, something else fills the memory."""
+_RESULTS_PER_WAITING_STATE: Final = 10
+"""Each action needs about one.  Without this room, OxiaReplication takes a third longer."""
+_RESULTS_PER_MIB: Final = 500
+"""So many results take about a twentieth of a MiB, which is their share of the memory limit."""
+_MAX_FOR_LEVEL: Final = 1_000_000
+_FORMULAS_PER_FOREST: Final = 16
+"""Few models have more invariants and constraints, so their caches stay smaller than the trees."""
 _WALK_STARTS: Final = 1_000_000
 _WALK_LENGTH: Final = 200
 _SIMULATED_ROOTS: Final = 100_000
@@ -95,6 +102,7 @@ class ModelChecker:
         self._graph: Final = ExploredGraph()
         self._space: Final = StateSpace(model.instance, self._graph.moment, resources.cells_from)
         self._memory: Final = MemoryWatch(resources.memory)
+        self._most_for_level = min(_RESULTS_PER_MIB * resources.memory or _MAX_FOR_LEVEL, _MAX_FOR_LEVEL)
         self._workers: Final = WaveWorkers(self._space, self._memory, lambda: progress(self._reached))
         self._reached = ExplorationProgress(0, 0, 0)
         self._charged_elements = 0
@@ -350,10 +358,21 @@ class ModelChecker:
         self._reached = ExplorationProgress(
             len(graph.parents), graph.depth(), len(graph.queue), self._memory.used
         )
-        # The caches stay small beside the graph, which is several times larger with edges.
-        self._space.forest.room = (self._capacity or len(graph.parents)) // 4 + 4 * len(graph.edges.following)
+        self._size_caches()
         self._memory.planned = graph.next_growth() if graph.queue and not self._capacity else 0
         self._workers.pulse()
+
+    def _size_caches(self) -> None:
+        """The caches stay small beside the graph, which is several times larger with edges.
+
+        While memory is plentiful, they also hold the results for a whole level of the search.
+        """
+        graph, for_level = self._graph, 0
+        if not self._capacity and not self._checks.liveness:
+            for_level = min(_RESULTS_PER_WAITING_STATE * len(graph.queue), self._most_for_level)
+        beside_graph = (self._capacity or len(graph.parents)) // 4 + 4 * len(graph.edges.following)
+        self._space.forest.room = beside_graph + for_level
+        self._space.formula_room = for_level // _FORMULAS_PER_FOREST
 
     def _check_liveness(self, limit: int, parallel: bool) -> None:
         coverage, graph = self.coverage, self._graph

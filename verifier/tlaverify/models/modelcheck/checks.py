@@ -166,8 +166,7 @@ class Checks:
             return not (key ^ after) & changed.mask or action.value(key, after) or whole.value(key, after)
 
         def holds_on_all(steps: Sequence[tuple[int, int]]) -> bool:
-            moves = [step for step in steps if (step[0] ^ step[1]) & changed.mask]
-            return action.holds_on_all(moves) or all(starmap(holds, moves))
+            return action.holds_on_all(steps, changed) or all(starmap(holds, steps))
 
         return holds, holds_on_all
 

@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Term, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.ground import Bindings, GroundCode, compile_ground, ground_conjuncts
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.modelcheck.trees import Tree, TreeNode
+from tlaverify.models.states.cells import Projection
 from tlaverify.models.states.problems import FAILURES, NotExplored
 from tlaverify.models.states.tracking import CellChange, TrackedState, TrackedSuccessor
 
@@ -64,18 +65,22 @@ class CachedTerm:
         new = [key for key in dict.fromkeys(map(self._now.mask.__and__, keys)) if not known.get(key)]
         if not (self._from_cells(new) if self._by_cells else self._holds_plainly(new)):
             return all(map(self._of_state, new, new))
-        if len(known) >= _MAX_CACHED:
+        if len(known) >= _MAX_CACHED + self._space.formula_room:
             known.clear()
         known.update(dict.fromkeys(new, True))
         return True
 
-    def holds_on_all(self, steps: Iterable[tuple[int, int]]) -> bool:
-        """Whether an action is true for all pairs of keys.  It must not read the level."""
-        mask = self._now.mask | self._after.mask
-        new = {(key & mask, after & mask) for key, after in steps} - self._true_steps
+    def holds_on_all(self, steps: Iterable[tuple[int, int]], changing: Projection | None = None) -> bool:
+        """Whether an action is true for all pairs of keys.  It must not read the level.
+
+        changing  if given, only the steps that change one of these cells count.
+        """
+        mask, moved = self._now.mask | self._after.mask, changing and changing.mask
+        new = {(key & mask, after & mask) for key, after in steps if moved is None or (key ^ after) & moved}
+        new = new - self._true_steps
         if not all(starmap(self._cached, new)):
             return False
-        if len(self._true_steps) >= _MAX_TRUE_STEPS:
+        if len(self._true_steps) >= _MAX_TRUE_STEPS + self._space.formula_room:
             self._true_steps.clear()
         self._true_steps |= new
         return True
@@ -168,7 +173,7 @@ class CachedTerm:
         return found
 
     def _keep(self, index: object, value: Any) -> None:
-        if len(self._by_variables) >= _MAX_CACHED:
+        if len(self._by_variables) >= _MAX_CACHED + self._space.formula_room:
             self._by_variables.clear()
         self._by_variables[index] = value
 

@@ -36,6 +36,8 @@ class KeySpace:
         self.layout: Final = StateLayout(instance.note_value)
         self.tracker: Final = Tracker(self.layout)
         self.forest: Final = Forest(self.layout)
+        self.formula_room = 0
+        """The number of values that each formula may keep beyond its minimum."""
         self.key: Final = self.layout.key
         self.state: Final = Memo(self.layout.state, _RECENT_STATES).__getitem__
         self.news: list[CaseResult] | None = None

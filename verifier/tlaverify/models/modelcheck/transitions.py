@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import repeat
 from math import ceil
 from typing import Final, TypeAlias
 
@@ -19,7 +20,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, 
 from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
 from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
-from tlaverify.models.states.cells import CellSet, Projection
+from tlaverify.models.states.cells import Projection
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.memo import Memo
 from tlaverify.models.states.overrides.run import Moment
@@ -35,7 +36,8 @@ _MIN_MISS_RATE: Final = 0.01
 _TRIAL_MISSES: Final = 4_000
 """The hit rate by cells is judged only after this many misses."""
 _MAX_MISS_RATE: Final = 0.5
-_USELESS_MISS_RATE: Final = 0.99
+_USELESS_MISS_RATE: Final = 0.85
+"""Storing a result costs about a sixth of computing it."""
 _STATES_WITHOUT_STORING: Final = 30_000
 _MAX_CACHED: Final = 4096
 _GUARD_SHARE: Final = 0.25
@@ -74,13 +76,15 @@ class _Action:
 class _Case:
     """Neighbouring ground actions with their tracked code, or a whole action without.
 
-    name  means the same in all processes, although each chooses its own cases.
+    name         means the same in all processes, although each chooses its own cases.
+    least_calls  what the meter counts for a miss without steps.
     """
 
     action: _Action
     tree: Tree
     codes: Sequence[GroundCode]
     name: CaseName
+    least_calls: int = 1
 
 
 class _Guards:
@@ -142,6 +146,7 @@ class CachedTransitions:
             active=[i for i, variable in enumerate(variables) if variable in used],
             depends=self._space.projection(used),
             reads_run=reads_run,
+            stores=not reads_run,
             trackable=instance.is_trackable(formula),
         )
         action.cases = [_Case(action, self._space.forest.tree(), (), (number, 0, 0))]
@@ -171,7 +176,10 @@ class CachedTransitions:
                 steps += found
             elif found is None:
                 try:
-                    steps += self._miss(case, key)
+                    if case.action.stores:
+                        steps += self._miss(case, key)
+                    else:
+                        steps += self._compute(case.action, key)
                 except _TrackingFailed:
                     return self.steps(key, failed)
                 except NotExplored as error:
@@ -186,7 +194,7 @@ class CachedTransitions:
         """The index of the first action that has this step, according to the ordinary code."""
         for action in self._actions:
             try:
-                if before ^ after in self._changes(action, before):
+                if (action.number, before ^ after) in self._compute(action, before):
                     return action.number
             except NotExplored:
                 continue
@@ -199,52 +207,51 @@ class CachedTransitions:
         """Keep what another process has computed, if this one has the same cases."""
         for name, key, reads, steps in results:
             if (case := self._guards.named.get(name)) is not None:
-                self._store(case, key, reads, steps)
+                self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], 1 + len(steps) // 4)
 
-    def _store(self, case: _Case, key: int, reads: Sequence[CellSet], steps: Steps) -> None:
-        self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4)
-
-    def _miss(self, case: _Case, key: int) -> Iterable[tuple[int, int]]:
+    def _miss(self, case: _Case, key: int) -> Steps:
+        """Compute the steps of a case, and keep them."""
         space, action = self._space, case.action
         action.misses += 1
+        steps: Steps = ()
         if not case.codes:
-            if not action.stores or action.reads_run:
-                changes = self._changes(action, key)
-                return [(action.number, change) for change in changes] if changes else ()
-            changes, reads = self._changes(action, key), [action.depends.cells]
+            steps, reads = tuple(self._compute(action, key)), [action.depends.cells]
         else:
-            state, rows = TrackedState(space.tracker, key), []
+            state, rows, calls = TrackedState(space.tracker, key), [], case.least_calls
             try:
                 for code in case.codes:
                     rows += code.function(state, *code.arguments)
-                changes, reads = state.changes(rows, action.active), state.reads
+                if rows:
+                    steps = tuple(zip(repeat(action.number), state.changes(rows, action.active)))
+                    calls = max(min(len(rows), len(case.codes)), calls)
             except (*FAILURES, NotExplored):
                 self._replace_cases(action, [()])
                 raise _TrackingFailed from None
-            calls = max(min(len(rows), len(case.codes)), ceil(len(case.codes) * _GUARD_SHARE))
+            reads = state.reads
             space.instance.count_calls(case.codes[0].function, calls)
-        steps = tuple([(action.number, change) for change in changes]) if changes else ()
         # The other actions miss so often that their results are not worth sending.
         if space.news is not None and (case.codes or action.trackable):
             space.news.append((case.name, key, reads, steps))
-        self._store(case, key, reads, steps)
+        space.forest.store(case.tree, 0, key, reads, self._shared[steps], 1 + len(steps) // 4)
         return steps
 
-    def _changes(self, action: _Action, key: int) -> tuple[int, ...]:
-        before, parts = self._space.state(key), self._space.layout.variables
-        if action.reads_run and self._space.moment_of is not None:
-            with self._space.instance.run.at(Moment(self._space.moment_of(key).level)):
+    def _compute(self, action: _Action, key: int) -> list[tuple[int, int]]:
+        """The steps of an action, according to the ordinary code."""
+        space = self._space
+        before = space.state(key)
+        if action.reads_run and space.moment_of is not None:
+            with space.instance.run.at(Moment(space.moment_of(key).level)):
                 states = action.successors(before)
         else:
             states = action.successors(before)
-        changes = []
+        steps, parts = [], space.layout.variables
         for after in states:
             change = 0
             for i in action.active:
                 if after[i] is not before[i]:
                     change ^= parts[i].codes[after[i]] ^ key & parts[i].field.mask
-            changes.append(change)
-        return tuple(changes)
+            steps.append((action.number, change))
+        return steps
 
     def _review(self) -> None:
         """Choose each action's cache by its hit rate."""
@@ -258,11 +265,11 @@ class CachedTransitions:
                     self._start_tracking(action)
             elif any(case.codes for case in action.cases):
                 self._review_tracking(action)
-            elif action.states >= _TRIAL_MISSES:
+            elif action.states >= _TRIAL_MISSES and not action.reads_run:
                 self._review_storing(action)
 
     def _review_storing(self, action: _Action) -> None:
-        """An action that almost never hits, like that of a counter, keeps no results for a while."""
+        """An action that seldom hits, like that of a counter, keeps no results for a while."""
         if action.stores or action.states >= _STATES_WITHOUT_STORING:
             action.stores = not action.stores or action.misses < _USELESS_MISS_RATE * action.states
             action.states = action.misses = 0
@@ -290,7 +297,8 @@ class CachedTransitions:
             forest.clear(case.tree)
         cases, start = [], 0
         for codes in runs:
-            cases.append(_Case(action, forest.tree(), codes, (action.number, start, len(codes))))
+            name = action.number, start, len(codes)
+            cases.append(_Case(action, forest.tree(), codes, name, ceil(len(codes) * _GUARD_SHARE)))
             start += len(codes)
         action.cases = cases
         action.states = action.misses = 0

@@ -15,8 +15,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import reduce
-from operator import or_
 from typing import Any, Final
 
 from tlaverify.models.states.cells import CellSet, Projection, StateLayout
@@ -66,7 +64,7 @@ class Forest:
         tree.roots.clear()
 
     def store(
-        self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any, *, size: int = 1
+        self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any, size: int = 1
     ) -> None:
         """Keep a result for all keys that agree with ``key`` on the cells that were read.
 
@@ -74,7 +72,9 @@ class Forest:
         """
         if self._size > _MIN_SIZE + self.room:
             self.clear(max(self._trees, key=lambda other: other.size))
-        table, index, missing = tree.roots, root, reduce(or_, reads, 0)
+        table, index, missing = tree.roots, root, 0
+        for cells in reads:
+            missing |= cells
         tree.read |= missing
         depth = bits = 0
         while missing:

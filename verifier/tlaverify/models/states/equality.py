@@ -137,8 +137,8 @@ def _with_fast_path(
             return other_kinds(a, b)
         if not a or not b:  # no elements are compared
             return operator(a, b)
-        kind, other = KINDS[a], KINDS[b]
-        alike = kind is not None and (kind is other or common(kind, other) is not None)
+        kind = KINDS[a]
+        alike = kind is not None and (b <= a or common(kind, KINDS[b]) is not None)
         return operator(a, b) if alike else other_kinds(a, b)
 
     return rule

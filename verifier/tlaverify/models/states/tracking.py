@@ -54,7 +54,12 @@ class TrackedState(dict[CellPath, Any]):
         self.reads: list[CellSet] = []
 
     def __missing__(self, path: CellPath) -> Any:
-        value = self[path] = self.read(path, 0)
+        part, rest, cells = self._tracker.usual_places[path]
+        if rest or self._key & part.domains.mask:
+            value = self[path] = self.read(path, 0)
+        else:  # the usual case of ``read``, without the cost of a call
+            self.reads.append(cells)
+            value = self[path] = part.values[self._key & part.field.mask]
         return value
 
     def read(self, path: CellPath, change: int) -> Any:
@@ -127,7 +132,9 @@ class TrackedState(dict[CellPath, Any]):
         for step in steps:
             change = 0
             for variable in active:
-                if type(assigned := step[variable]) is CellChange:
+                if (assigned := step[variable]) is KEPT:
+                    continue
+                if type(assigned) is CellChange:
                     change ^= assigned
                 else:
                     part = variables[variable]
