@@ -19,7 +19,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from tlaverify.frontends.cli import start
-from tlaverify.search.engine.turns import seconds_spent
+from tlaverify.search.engine.turns import get_seconds_spent
 from tlaverify.search.graph import attempts
 from tlaverify.search.graph.cells import CellPlan
 from tlaverify.search.infer.grammar.grammar import Grammar
@@ -44,7 +44,7 @@ class Recorder:
             print(part, goal, f"{seconds:.2f}", succeeded, sep="\t", file=file)
 
     def run_stage(self, stage: stages.Stage, run: InferenceRun) -> Inference | None:
-        began, succeeded = seconds_spent(), False
+        began, succeeded = get_seconds_spent(), False
         try:
             result = stage.attempt(run)
             succeeded = result is not None and not is_open(result)
@@ -53,7 +53,7 @@ class Recorder:
             raise
         finally:
             self.record_successes()
-            self.write(stage.name, run.problem.name, seconds_spent() - began, succeeded)
+            self.write(stage.name, run.problem.name, get_seconds_spent() - began, succeeded)
         if succeeded and isinstance(result, Synthesised):
             atoms = {literal.atom for lemma in result.lemmas for literal in lemma.literals}
             for source in sorted({self.origins[atom] for atom in atoms & self.origins.keys()}):
@@ -63,11 +63,11 @@ class Recorder:
     def run_rung(self, rung: attempts.Rung, cell: attempts.OpenCell) -> Iterator[CellPlan]:
         """The prover resumes a rung only after a failure, so a success is recorded when the stage ends."""
         for plan in rung.vary(cell):
-            began, entry = seconds_spent(), (rung.name, cell)
+            began, entry = get_seconds_spent(), (rung.name, cell)
             self.pending[id(entry)] = entry
             yield plan
             del self.pending[id(entry)]
-            self.write(f"rung:{rung.name}", cell.key.conjunct, seconds_spent() - began, False)
+            self.write(f"rung:{rung.name}", cell.key.conjunct, get_seconds_spent() - began, False)
 
     def record_successes(self) -> None:
         for key, (name, cell) in list(self.pending.items()):

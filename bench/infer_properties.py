@@ -52,7 +52,7 @@ def kind_of(module: Path, configuration: Path, name: str, roots: list[Path]) -> 
     (check,) = subject.checks
     if check.kind is CheckKind.INVARIANT or check.formula is None:
         return "invariant"
-    parts = TemporalReader(subject.system, Variables(subject.system)).parts(check.formula)
+    parts = TemporalReader(subject.system, Variables(subject.system)).list_parts(check.formula)
     claims = {type(part.claim) for part in parts}
     return "refinement" if Initially in claims else "liveness" if Liveness in claims else "action"
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.answers.subject import named_check
+from tlaverify.search.answers.subject import find_check
 from tlaverify.search.infer.problem.additions import Additions
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, choose_typing, goal_of, problem_of
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_goal, make_problem
 
 
 def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:
     """The state predicate P for the name of P, of ``[]P`` or of a theorem ``Spec => []P``."""
-    formula = named_check(module, name)[0].formula
+    formula = find_check(module, name)[0].formula
     assert formula is not None
-    return goal_of(module, formula)
+    return make_goal(module, formula)
 
 
 def read_problem(
@@ -25,6 +25,6 @@ def read_problem(
     additions: Additions | None = None,
 ) -> Problem:
     """The problem for a property. Empty names of the specification and the type invariant mean: find them."""
-    claimed = None if specification else named_check(module, name)[1]
+    claimed = None if specification else find_check(module, name)[1]
     system = claimed or read_system(module, specification)
-    return problem_of(system, read_goal(module, name), choose_typing(system, typing, additions), additions)
+    return make_problem(system, read_goal(module, name), choose_typing(system, typing, additions), additions)

@@ -30,7 +30,7 @@ from spec_edits import KINDS, Edited, Specification
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax import ast
-from tlaverify.search.repair.statements import named_units
+from tlaverify.search.repair.statements import index_units
 
 ROOT = Path(__file__).parent.parent
 VERIFY = Path(sys.executable).with_name("verify")
@@ -103,7 +103,7 @@ class Model:
     def edits(self, seed: int) -> Iterator[tuple[str, Edited, str]]:
         """One edit of each kind that applies, with TLC's verdict: "harmless" or "bug"."""
         editor = ModuleEditor((self.base / self.proof).read_text())
-        units = named_units(editor.tree).values() if "proof" not in self.about else ()
+        units = index_units(editor.tree).values() if "proof" not in self.about else ()
         lemmas = [
             editor.source(u.body)
             for u in units

@@ -14,7 +14,13 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.repair.statements import conjuncts, named_units, names_in, rename_symbols, used_by
+from tlaverify.search.repair.statements import (
+    collect_names,
+    index_units,
+    list_conjuncts,
+    reach_names,
+    rename_symbols,
+)
 
 NAMES = ("Advance", "Handle", "Proceed", "Perform", "Transfer")
 SWAPS = {"<": "<=", ">": ">=", "<=": "<", ">=": ">", "+": "-", "#": "=", "=": "#", "\\cup": "\\cap"}
@@ -36,11 +42,11 @@ class Specification:
         module = load_module(file).main
         self.system, self.configuration, self.lemmas = read_system(module, "Spec"), configuration, lemmas
         self.editor = ModuleEditor(module.source.text)
-        self.units = {n: u for n, u in named_units(self.editor.tree).items() if isinstance(u, ast.OpDef)}
+        self.units = {n: u for n, u in index_units(self.editor.tree).items() if isinstance(u, ast.OpDef)}
         names = dict.fromkeys(a.name for a in self.system.actions if a.name not in ("Next", "Terminating"))
         self.actions = [self.units[name] for name in names if name in self.units]
         self.variables = [v.name for v in self.system.variables]
-        self.stepwise = {n for n in self.units if used_by([n], self.units) & {"'", "UNCHANGED"}}
+        self.stepwise = {n for n in self.units if reach_names([n], self.units) & {"'", "UNCHANGED"}}
 
     def done(self, edits: Sequence[Edit], words: str, configuration: str = "") -> Edited:
         return Edited(self.editor.apply(edits), configuration or self.configuration, words)
@@ -53,8 +59,8 @@ class Specification:
 
     def guards(self, action: ast.OpDef) -> list[ast.Expr]:
         lists = sorted((n for n in nodes(action.body) if isinstance(n, ast.Junction)), key=lambda n: n.span)
-        parts = [item for n in lists[:2] if n.op == "/\\" for item in n.items] or conjuncts(action.body)
-        return [p for p in parts if not names_in(p) & {"'", "UNCHANGED", "TRUE", *self.stepwise}]
+        parts = [item for n in lists[:2] if n.op == "/\\" for item in n.items] or list_conjuncts(action.body)
+        return [p for p in parts if not collect_names(p) & {"'", "UNCHANGED", "TRUE", *self.stepwise}]
 
     def conditions(self, action: ast.OpDef | None) -> list[str]:
         """The one-line guards of other actions that have a meaning at the top of this one."""
@@ -63,7 +69,9 @@ class Specification:
         above = {n for n, u in self.units.items() if action and u.span >= action.span}
         found = (g for other in self.actions if other is not action for g in self.guards(other))
         closed = (
-            g for g in found if not (names_in(g) - {n for x in nodes(g) for n in _bound(x)}) & (free | above)
+            g
+            for g in found
+            if not (collect_names(g) - {n for x in nodes(g) for n in _bound(x)}) & (free | above)
         )
         own = {n for x in nodes(action) for n in _bound(x)} if action else set()
         texts = (self.text(g) for g in closed if not own & {n for x in nodes(g) for n in _bound(x)})
@@ -79,7 +87,7 @@ class Specification:
 
     def calls(self, action: ast.OpDef, names: Sequence[str], everywhere: bool = False) -> list[Edit]:
         """Replace the calls of the action by a disjunction."""
-        inside = used_by(["Next"], self.units)
+        inside = reach_names(["Next"], self.units)
         users = (u for n, u in self.units.items() if u is not action and (everywhere or n in inside))
         found = (n for u in users for n in nodes(u) if isinstance(n, ast.OpApp))
         calls = [n for n in found if getattr(n.path[0], "name", "") == action.name]
@@ -89,7 +97,7 @@ class Specification:
     def variant(self, action: ast.OpDef, name: str, edits: Sequence[Edit]) -> str:
         """The text of the action under another name, after edits inside it."""
         changed = ModuleEditor(self.editor.apply([*edits, *self._renaming(action.name, name, [action])]))
-        return changed.source(named_units(changed.tree)[name])
+        return changed.source(index_units(changed.tree)[name])
 
     def new_action(self, chance: Random) -> Edited | None:
         action, way = chance.choice(self.actions), chance.choice(("guarded", "unguarded", "loss"))
@@ -147,7 +155,7 @@ class Specification:
         way = chance.choice(("action", "variable", "definition"))
         checked = [w for w in re.sub("CONSTRAINT.*", "", self.configuration).split() if w in self.units]
         others = sorted(
-            used_by(["Next", *checked], self.units) & self.units.keys() - self.stepwise - {"Init", "vars"}
+            reach_names(["Next", *checked], self.units) & self.units.keys() - self.stepwise - {"Init", "vars"}
         )
         old = chance.choice(
             {"action": [a.name for a in self.actions], "variable": self.variables}.get(way, others)

@@ -49,7 +49,7 @@ class InductiveResult:
         if table is None:
             return False
         return bool(
-            table.false_names or table.in_model.violated or any(table.cells(CellStatus.COUNTEREXAMPLE))
+            table.false_names or table.in_model.violated or any(table.select_cells(CellStatus.COUNTEREXAMPLE))
         )
 
     @property
@@ -110,7 +110,7 @@ def inductive(
     )
 
     options = InductiveOptions(
-        roots=question.roots(job.roots),
+        roots=question.list_roots(job.roots),
         max_states=max_states,
         proof_file=proof_file,
         status=job.report,

@@ -108,7 +108,7 @@ def infer_question(
 ) -> InferResult:
     """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
     try:
-        settings = replace(settings, roots=question.roots(settings.roots))
+        settings = replace(settings, roots=question.list_roots(settings.roots))
         report = answer_question(question, prover, settings, listener, workspace)
     except DiagnosticError as error:
         return InferResult(question, None, tuple(error.diagnostics))

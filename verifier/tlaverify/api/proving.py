@@ -31,7 +31,7 @@ from tlaverify.obligations.temporal_goals import is_temporal
 from tlaverify.search.proof_search.find import SearchResult, find_proof
 from tlaverify.search.proof_search.insert import insert_proof
 from tlaverify.search.proof_search.prover import BudgetedProver
-from tlaverify.search.proof_search.rules import cited_modules, extend_theorem, missing_rules
+from tlaverify.search.proof_search.rules import extend_theorem, list_cited_modules, list_missing_rules
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.run import run_or_raise
@@ -263,7 +263,7 @@ class ProofRequest:
         return _add_inference(found, other.attempt)
 
     def _by_strategies(self, theorem: ProofContext, depth: int) -> FoundProof:
-        names = missing_rules(theorem) if depth and self.step == theorem.id else ()
+        names = list_missing_rules(theorem) if depth and self.step == theorem.id else ()
         other = extend_theorem(self.module.path, self.module.roots, theorem, names) if names else None
         if other is None:
             return self.run(theorem, depth)
@@ -271,7 +271,9 @@ class ProofRequest:
         if found.confirmed or found.attempt.interrupted or any(found.attempt.open(self.step).values()):
             return found
         found = self.run(other, depth, theorem)
-        return replace(found, theorem=theorem, extends=cited_modules(found.attempt.draft, theorem, names))
+        return replace(
+            found, theorem=theorem, extends=list_cited_modules(found.attempt.draft, theorem, names)
+        )
 
     def run(
         self,

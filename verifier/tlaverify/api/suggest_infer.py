@@ -39,7 +39,7 @@ def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in
     from tlaverify.models.systems.read import read_system
-    from tlaverify.search.answers.subject import state_predicates
+    from tlaverify.search.answers.subject import list_state_predicates
 
     path = shown_path(str(module.path))
     try:
@@ -53,7 +53,7 @@ def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     except DiagnosticError:
         return ""
     used = {s.name for d in info.definitions.values() for s in symbols_in(d.body)}
-    names = list(state_predicates(info))
+    names = list(list_state_predicates(info))
     final = [name for name in names if name not in used] or names
     return infer_property(path, final[-1]) if final else ""
 

@@ -13,8 +13,8 @@ from tlaverify.search.engine.turns import (
     BudgetSpent,
     ScheduledJob,
     Scheduler,
-    at_most,
-    without_checkpoints,
+    limit_seconds,
+    suspend_checkpoints,
 )
 
 
@@ -86,7 +86,7 @@ def test_checkpoints_can_be_suspended() -> None:
     log: list[str] = []
 
     def run() -> bool:
-        with without_checkpoints():
+        with suspend_checkpoints():
             return finishing("long", 30, log)()
 
     run_all(ScheduledJob(run, "lemmas"), ScheduledJob(finishing("quick", 1, log), "lemmas"))
@@ -126,7 +126,7 @@ def test_a_part_of_a_job_can_have_a_limit_of_its_own() -> None:
     spent: list[float] = []
 
     def run() -> bool:
-        with at_most(4):
+        with limit_seconds(4):
             return endless(spent)()
 
     run_all(ScheduledJob(run, "lemmas"))

@@ -305,7 +305,7 @@ def test_a_searched_proof_cannot_rest_on_something_open(
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
         table = check_candidate(question, prover, InductiveOptions(), Workspace())
-    assert [cell.conjunct for cell in table.cells(CellStatus.UNKNOWN)] == open_
+    assert [cell.conjunct for cell in table.select_cells(CellStatus.UNKNOWN)] == open_
     assert table.proof is None and objection in table.objection
 
 

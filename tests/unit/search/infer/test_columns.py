@@ -38,7 +38,7 @@ def test_atoms_hold_where_their_formula_does(tmp_path: Path) -> None:
     assert {atom.tier for atom, _ in sample.ground} >= {0, 1, 2, 3}
     tests = {a: sample.instance.predicate(a.term, a.parameters) for a in synthesis.state.grammar.table.atoms}
     for number, state in enumerate(sample.states):
-        assert sample.row(state) == sample.rows[number]
+        assert sample.compute_row(state) == sample.rows[number]
         for bit, (atom, elements) in enumerate(sample.ground):
             expected = bool(tests[atom](state, *elements))
             assert expected == bool(sample.columns[bit] >> number & 1), (atom.term, elements, state)
@@ -61,13 +61,13 @@ Short == Len(queue) < 3
         read_problem(load_module(tmp_path / "Queue.tla").main, "Short"), STRATEGIES["general"]
     )
     sample = synthesis.oracles[0].sample
-    columns = Columns(sample.instance, sample.states, sample.elements)
+    columns = Columns(sample.instance, sample.states, sample.list_elements)
     index = Bound(Symbol("i", Kind.BOUND), builtin("..", Num(1), Num(3)))
     valid = builtin("\\in", ref(index.symbol), builtin("..", Num(1), builtin("Len", _variable(sample))))
     first = builtin("=", builtin("APPLY", _variable(sample), ref(index.symbol)), Num(1))
     for binder, joined in ((Binder.EXISTS, "/\\"), (Binder.FORALL, "=>")):
         formula = Bind(binder, (index,), builtin(joined, valid, first))
-        (column,) = columns.of(Atom(0, formula, (), (), 0))
+        (column,) = columns.compute(Atom(0, formula, (), (), 0))
         found = [bool(column >> n & 1) for n in range(len(sample.states))]
         test = any if binder is Binder.EXISTS else all
         assert found == [test(n == 1 for n in queue) for (queue,) in sample.states]
@@ -85,10 +85,10 @@ All == \A m \in votes : \E k \in votes : k # m
     (tmp_path / "M.tla").write_text(MODULE.replace("====", more), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "M.tla").main, "Single")
     sample = Synthesis(problem, STRATEGIES["general"]).oracles[0].sample
-    columns = Columns(sample.instance, sample.states, sample.elements)
+    columns = Columns(sample.instance, sample.states, sample.list_elements)
     for symbol in (s for s in problem.system.own if s.name in ("Some", "All")):
         formula = problem.system.definitions[symbol].body
-        (column,) = columns.of(Atom(0, formula, (), (), 0))
+        (column,) = columns.compute(Atom(0, formula, (), (), 0))
         found = [bool(column >> n & 1) for n in range(len(sample.states))]
         assert found == [bool(sample.instance.predicate(formula, ())(state)) for state in sample.states]
         assert set(found) == {True, False}

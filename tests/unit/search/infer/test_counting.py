@@ -10,7 +10,7 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.infer.problem.counting import without_counting
+from tlaverify.search.infer.problem.counting import eliminate_counting
 
 TOKEN = r"""---- MODULE Token ----
 EXTENDS FiniteSets, Naturals
@@ -38,7 +38,7 @@ def test_only_what_says_that_there_is_one_at_most_is_said_anew(tmp_path: Path) -
     def plain(name: str) -> str | None:
         entry = module.exports[name]
         assert isinstance(entry, Defined)
-        found = without_counting(entry.definition.body, module.definitions)
+        found = eliminate_counting(entry.definition.body, module.definitions)
         return None if found is None else show(found)
 
     assert plain("Mutex") == r"""TypeOK /\ (\A x, y \in Proc : pc[x] = "in" /\ pc[y] = "in" => x = y)"""
@@ -52,7 +52,7 @@ def test_an_operator_of_the_same_name_is_another(tmp_path: Path) -> None:
     module = load_module(tmp_path / "Own.tla").main
     entry = module.exports["Few"]
     assert isinstance(entry, Defined)
-    assert without_counting(entry.definition.body, module.definitions) is None
+    assert eliminate_counting(entry.definition.body, module.definitions) is None
 
 
 @pytest.mark.parametrize(("guard", "code"), [("token = p", 0), ("TRUE", 10)])

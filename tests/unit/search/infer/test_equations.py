@@ -11,7 +11,7 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.infer.grammar.elements import formulas_of_elements
+from tlaverify.search.infer.grammar.elements import propose_elements
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 
@@ -108,5 +108,5 @@ Spec == Init /\ [][Next]_<<known, sent>>
 def test_what_terms_compare_with_elements_of_sets_in_the_state(tmp_path: Path) -> None:
     (tmp_path / "Clocks.tla").write_text(CLOCKS, encoding="utf-8")
     system = read_system(load_module(tmp_path / "Clocks.tla").main, "Spec")
-    found = {show(f.term): len(f.parameters) for f in formulas_of_elements(system, [system.next])}
+    found = {show(f.term): len(f.parameters) for f in propose_elements(system, [system.next])}
     assert found[r"\E v \in sent : v[m] < known[n][m]"] == 2

@@ -10,7 +10,7 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.infer.problem.frozen import frozen_facts
+from tlaverify.search.infer.problem.frozen import list_frozen_facts
 
 MODULE = r"""---- MODULE Linked ----
 CONSTANT Node
@@ -40,7 +40,7 @@ Spec == Init /\ [][Next]_<<link, on>>
 def test_only_what_no_step_changes_is_frozen(tmp_path: Path, step: str, expected: list[str]) -> None:
     (tmp_path / "Linked.tla").write_text(MODULE.replace("UNCHANGED", step))
     system = read_system(load_module(tmp_path / "Linked.tla").main, "Spec")
-    assert [show(fact) for fact in frozen_facts(system)] == expected
+    assert [show(fact) for fact in list_frozen_facts(system)] == expected
 
 
 TWIN = r"""---- MODULE Twin ----

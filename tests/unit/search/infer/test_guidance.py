@@ -16,10 +16,10 @@ from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.symmetry import representatives, symmetric_values
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
-from tlaverify.search.infer.grammar.conjuncts import formulas_of_conjuncts
-from tlaverify.search.infer.grammar.from_types import formulas_of_types
+from tlaverify.search.infer.grammar.conjuncts import propose_guards
+from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
-from tlaverify.search.infer.learn.directed import violating_state
+from tlaverify.search.infer.learn.directed import find_violating_state
 from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import INDICES
@@ -66,15 +66,15 @@ def test_each_step_is_symmetric_to_exactly_one_representative(problem: Problem) 
 
 def test_an_index_is_no_term(problem: Problem) -> None:
     units = AbstractTypes(problem)
-    every = list(formulas_of_types(problem.system, problem.typing.types))
+    every = list(propose_from_types(problem.system, problem.typing.types))
     mixed = [show(f.term) for f in every if not units.agree(f)]
     assert mixed and all("term" in text and ("sent" in text or "done" in text) for text in mixed)
-    indexed = [show(f.term) for f in units.with_indices(every) if INDICES in [b.domain for b in f.parameters]]
+    indexed = [show(f.term) for f in units.mark_indices(every) if INDICES in [b.domain for b in f.parameters]]
     assert "done = 0" in indexed and not any("term" in text for text in indexed)
 
 
 def test_each_conjunct_under_a_quantifier_is_an_atom(problem: Problem) -> None:
-    found = [show(f.term) for f in formulas_of_conjuncts(problem.system, problem.typing.types)]
+    found = [show(f.term) for f in propose_guards(problem.system, problem.typing.types)]
     assert r"\A n \in Node : term[n] <= term[a]" in found
     assert not any("/\\" in text for text in found)
 
@@ -87,8 +87,8 @@ def test_a_lemma_that_is_true_by_chance_is_refuted(problem: Problem) -> None:
     atoms = [Atom(i, term, (), (), 0) for i, term in enumerate(terms)]
     sample.extend(atoms)
     chance, true = (Lemma((), (), [Literal(a, (), True) for a in (atoms[0], other)]) for other in atoms[1:])
-    assert chance.holds_in(sample) and violating_state(true, sample) is None
-    state = violating_state(chance, sample)
+    assert chance.holds_in(sample) and find_violating_state(true, sample) is None
+    state = find_violating_state(chance, sample)
     assert state is not None
     sample.add(state)
     assert not chance.holds_in(sample) and true.holds_in(sample)

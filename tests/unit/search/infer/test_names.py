@@ -15,8 +15,8 @@ from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
-from tlaverify.search.infer.clauses.simplify import simplified
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.simplify import simplify_lemma
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.problem.atoms import Atom
 
 MODULE = r"""---- MODULE M ----
@@ -68,7 +68,7 @@ def lemma(
 def name_all(lemmas: list[Lemma], taken: Sequence[str]) -> dict[Lemma, str]:
     names: dict[Lemma, str] = {}
     for one in lemmas:
-        names[one] = name_lemma(simplified(statement(one)), [*taken, *names.values()])
+        names[one] = name_lemma(simplify_lemma(state_lemma(one)), [*taken, *names.values()])
     return names
 
 

@@ -12,10 +12,10 @@ from tlaverify.kernel.meter import METER, Operation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
-from tlaverify.search.infer.cti.steps import parts_of_step
-from tlaverify.search.infer.grammar.families import facts_of_families
+from tlaverify.search.infer.cti.steps import list_parts_of_step
+from tlaverify.search.infer.grammar.families import guess_family_facts
 from tlaverify.search.infer.learn.strategy import STRATEGIES
-from tlaverify.search.infer.mining.walks import Walks, instance_of
+from tlaverify.search.infer.mining.walks import Walks, make_instance
 from tlaverify.search.infer.samples.instances import Instances
 
 MODULE = r"""---- MODULE Minutes ----
@@ -56,22 +56,22 @@ def file(tmp_path: Path) -> Path:
 def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
     assert STRATEGIES["quorum-sequences"].applies(problem)
-    (sample,) = Instances(problem, 12_000, sequences=True).largest_complete()
+    (sample,) = Instances(problem, 12_000, sequences=True).sample_largest_complete()
     lengths = {len(log) for minutes, _ in sample.states for log in minutes.values()}
     assert sample.complete
     assert lengths == set(range(sample.longest + 1))
     assert any(agreed for _, agreed in sample.states)  # pairs are no long sequences
-    facts = {show(fact) for found in facts_of_families([sample]).values() for fact in found.values()}
+    facts = {show(fact) for found in guess_family_facts([sample]).values() for fact in found.values()}
     assert r"\A Q, R \in Quorums(Server) : Q \cap R # {}" in facts
 
 
 def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
-    (sample,) = Instances(problem, 12_000, sequences=True).largest_complete()
+    (sample,) = Instances(problem, 12_000, sequences=True).sample_largest_complete()
     system, instance = problem.system, sample.instance
     before = next(iter(instance.initial()))
     after = next(iter(instance.successors(before)))
-    parts = parts_of_step(instance, before, after, system.next)
+    parts = list_parts_of_step(instance, before, after, system.next)
     assert [show(term) for term, _ in parts] == [
         "minutes' = [minutes EXCEPT ![s] = Append(minutes[s], v)]",
         "agreed' = agreed",
@@ -103,7 +103,7 @@ def test_mining_pays_for_a_loop_over_many_quorums(file: Path) -> None:
     file.write_text(MODULE.replace("====", "Large == \\A Q \\in Quorums(DOMAIN minutes) : Q # {}\n===="))
     problem = read_problem(load_module(file).main, "Large")
     values: dict[str, Value] = {"Server": frozenset(range(12)), "MaxLength": 1}
-    walks = Walks(instance_of(problem, {c: values[c.name] for c in problem.system.constants}))
+    walks = Walks(make_instance(problem, {c: values[c.name] for c in problem.system.constants}))
     holds, state = walks.test(problem.goal), next(walks.instance.initial())
     before = METER.steps[Operation.EVALUATION]
     assert holds(state)

@@ -104,4 +104,4 @@ def test_a_state_that_no_short_clause_excludes_counts_as_reachable() -> None:
     assert len(sample.states) > listed and synthesis.state.banned
     assert not any(lemma.holds_in(sample) for lemma in synthesis.state.banned)
     assert all(lemma.holds_in(sample) for lemma in synthesis.state.lemmas)
-    assert [sample.row(state) for state in sample.states[listed:]] == sample.rows[listed:]
+    assert [sample.compute_row(state) for state in sample.states[listed:]] == sample.rows[listed:]

@@ -26,5 +26,5 @@ def test_where_three_elements_have_no_state_there_are_four(tmp_path: Path, added
     """The numbers that select a component of a tuple are none of the state's."""
     (tmp_path / "Pairs.tla").write_text(MODULE.replace("ADDED", added))
     instances = Instances(read_problem(load_module(tmp_path / "Pairs.tla").main, "Alone"))
-    nodes = {len(sample.states[0][0]) for sample in instances.first()}  # link is a function of them
+    nodes = {len(sample.states[0][0]) for sample in instances.sample_first()}  # link is a function of them
     assert nodes == {2, 4}

@@ -9,7 +9,7 @@ from named_problems import read_problem
 
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
-from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.premises.missing_assumptions import guess_assumptions
 
 MODULE = r"""---- MODULE M ----
 CONSTANTS Node, Key{more}
@@ -41,7 +41,7 @@ Spec == Init /\ [][Next]_water
 def test_a_constant_that_a_variable_begins_with(assumed: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "Tank.tla").write_text(TANK.replace("{more}", assumed), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")
-    assert [show(formula) for formula in likely_assumptions(problem)] == expected
+    assert [show(formula) for formula in guess_assumptions(problem)] == expected
 
 
 @pytest.mark.parametrize(
@@ -50,10 +50,10 @@ def test_a_constant_that_a_variable_begins_with(assumed: str, expected: list[str
 def test_a_value_beside_a_declared_set(assumed: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "M.tla").write_text(MODULE.replace("{more}", assumed), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "M.tla").main, "Taken")
-    assert [show(formula) for formula in likely_assumptions(problem)] == expected
+    assert [show(formula) for formula in guess_assumptions(problem)] == expected
 
 
 def test_nothing_is_assumed_of_a_numeral(tmp_path: Path) -> None:
     module = TANK.replace("Naturals", "Integers").replace("water \\in Nat", "water \\in Nat \\cup {-1}")
     (tmp_path / "Tank.tla").write_text(module.replace("{more}", "\nASSUME Start \\in Nat"), encoding="utf-8")
-    assert likely_assumptions(read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")) == []
+    assert guess_assumptions(read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")) == []

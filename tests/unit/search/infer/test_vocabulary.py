@@ -9,9 +9,9 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.systems.read import read_system
 from tlaverify.search.infer.clauses.lemma import Guard
-from tlaverify.search.infer.grammar.from_types import formulas_of_text
-from tlaverify.search.infer.grammar.numbers import formulas_of_numbers
-from tlaverify.search.infer.grammar.sequences import formulas_of_sequences
+from tlaverify.search.infer.grammar.from_types import propose_from_text
+from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
+from tlaverify.search.infer.grammar.sequences import propose_from_sequences
 from tlaverify.search.infer.problem.types import find_typing
 
 MODULE = r"""---- MODULE M ----
@@ -33,9 +33,9 @@ def test_a_part_of_the_state_is_asked_what_a_parameter_is_asked(tmp_path: Path) 
     system = read_system(load_module(tmp_path / "M.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    plain = [show(f.term) for f in formulas_of_text(system, [system.next], typing.types)]
+    plain = [show(f.term) for f in propose_from_text(system, [system.next], typing.types)]
     assert not any("Majority" in text for text in plain), "a constant formula tells no states apart"
-    found = list(formulas_of_text(system, [system.next], typing.types, variants=True))
+    found = list(propose_from_text(system, [system.next], typing.types, variants=True))
     (asked,) = [f for f in found if show(f.term).endswith("\\in Majority") and "voters[" in show(f.term)]
     assert [show(b.domain) for b in asked.parameters if b.domain is not None] == ["Node"]
 
@@ -59,9 +59,9 @@ def test_sums_lengths_and_elements_of_sequences_are_compared_with_the_state(tmp_
     system = read_system(load_module(tmp_path / "Q.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    numbers = {show(f.term) for f in formulas_of_numbers(system, [system.next], typing.types)}
+    numbers = {show(f.term) for f in propose_computed_numbers(system, [system.next], typing.types)}
     assert {"due <= now + Delay", "now <= Len(queue)"} <= numbers
-    elements = {show(f.term) for f in formulas_of_sequences(system, typing.types)}
+    elements = {show(f.term) for f in propose_from_sequences(system, typing.types)}
     assert any(text.endswith("] = latest") and "1..Len(queue)" in text for text in elements)
 
 
@@ -88,7 +88,7 @@ def test_what_is_asked_of_a_message_is_asked_of_any_number(tmp_path: Path) -> No
     system = read_system(load_module(tmp_path / "P.tla").main, "Spec")
     typing = find_typing(system, "")
     assert typing is not None
-    found = formulas_of_text(system, [system.next], typing.types)
+    found = propose_from_text(system, [system.next], typing.types)
     (asked,) = [f for f in found if "o.bal <" in show(f.term)]
     assert {show(b.domain) for b in asked.parameters if b.domain is not None} == {"Node", "Nat"}
 

@@ -9,7 +9,7 @@ import pytest
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.infer.clauses.without_numbers import without_numbers
+from tlaverify.search.infer.clauses.without_numbers import eliminate_numbers
 
 ALL = r"\A i \in Nat : "
 
@@ -19,7 +19,7 @@ def said(folder: Path, body: str, holds: bool = True) -> str:
     (folder / "M.tla").write_text(text, encoding="utf-8")
     found = load_module(folder / "M.tla").main.scope.lookup("Formula")
     assert isinstance(found, Defined)
-    return show(without_numbers(found.definition.body, lambda _: holds), 1000)
+    return show(eliminate_numbers(found.definition.body, lambda _: holds), 1000)
 
 
 @pytest.mark.parametrize(

@@ -11,17 +11,25 @@ from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.check.proofs.elaborate import obligations_of_draft
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import proof_contexts
-from tlaverify.search.proof_search.facts import citable_facts, heads_of, relevant, symbols_in
+from tlaverify.search.proof_search.facts import (
+    collect_symbols,
+    find_heads,
+    list_citable_facts,
+    select_relevant,
+)
 from tlaverify.search.proof_search.find import find_proof
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver
-from tlaverify.search.proof_search.strategies.cases import disjunct_cases
-from tlaverify.search.proof_search.strategies.extension import concatenation_indices, extensionality
-from tlaverify.search.proof_search.strategies.instances import instances
+from tlaverify.search.proof_search.strategies.cases import split_into_disjuncts
+from tlaverify.search.proof_search.strategies.extension import (
+    prove_by_extensionality,
+    state_concatenation_indices,
+)
+from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.simulation import (
-    same_name_simulation,
-    simulation,
-    thorough_simulation,
+    simulate,
+    simulate_by_name,
+    simulate_thoroughly,
 )
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
@@ -338,13 +346,13 @@ THEOREM Rests == ASSUME NEW s, NEW t, NEW u, s \o t = s \o u, NEW i \in Nat PROV
     [
         (
             "Lists",
-            extensionality,
+            prove_by_extensionality,
             ["Len(s) = Len(t)", "ASSUME  NEW i \\in 1..Len(s)\nPROVE   s[i] = t[i]", "QED"],
         ),
-        ("Numbers", extensionality, []),
+        ("Numbers", prove_by_extensionality, []),
         (
             "Rests",
-            concatenation_indices,
+            state_concatenation_indices,
             ["t[i] = (s \\o t)[Len(s) + i]", "u[i] = (s \\o u)[Len(s) + i]", "QED"],
         ),
     ],
@@ -397,9 +405,9 @@ def test_lemmas_are_used_for_the_terms_of_an_action(tmp_path: Path, action: str,
     with WorkerPool(options) as pool:
         made = obligations_of_draft(theorem, StepsProof((case, DraftStep("", "QED", OpenLeaf()))))
         obligation = next(o for o in made if o.step == "Queues!Kept!<1>1")
-        facts = citable_facts(theorem.context)
+        facts = list_citable_facts(theorem.context)
         problem = Subgoal(theorem, obligation, facts, BudgetedProver(options, pool, budget=20.0), level=2)
-        assert [s.statement for steps in instances(problem) for s in steps.steps] == expected
+        assert [s.statement for steps in add_instances(problem) for s in steps.steps] == expected
 
 
 SET = r"""---- MODULE Set ----
@@ -433,16 +441,16 @@ THEOREM Map == Next => [H!Next]_({r[1] : r \in rows})
 @pytest.mark.parametrize(
     ("action", "strategy", "expected"),
     [
-        ("Put", simulation, ["H!Add(x)", "QED"]),
-        ("Remove", simulation, ["H!Drop(x)", "QED"]),
-        ("Keep", simulation, []),
-        ("Keep", thorough_simulation, []),
-        ("Again", simulation, ["UNCHANGED {r[1] : r \\in rows}", "QED"]),
-        ("Maybe", simulation, ["[H!Add(x)]_({r[1] : r \\in rows})", "QED"]),
-        ("Change", disjunct_cases, ["CASE Put(x)", "CASE Remove(x)", "QED"]),
-        ("Remove", disjunct_cases, []),
-        ("Add", same_name_simulation, ["H!Add(x)", "QED"]),
-        ("Drop", same_name_simulation, []),
+        ("Put", simulate, ["H!Add(x)", "QED"]),
+        ("Remove", simulate, ["H!Drop(x)", "QED"]),
+        ("Keep", simulate, []),
+        ("Keep", simulate_thoroughly, []),
+        ("Again", simulate, ["UNCHANGED {r[1] : r \\in rows}", "QED"]),
+        ("Maybe", simulate, ["[H!Add(x)]_({r[1] : r \\in rows})", "QED"]),
+        ("Change", split_into_disjuncts, ["CASE Put(x)", "CASE Remove(x)", "QED"]),
+        ("Remove", split_into_disjuncts, []),
+        ("Add", simulate_by_name, ["H!Add(x)", "QED"]),
+        ("Drop", simulate_by_name, []),
     ],
 )
 def test_a_step_is_one_of_another_specification(
@@ -542,9 +550,9 @@ THEOREM Goal == \A s : Part(Part(s)) # s => Size(Part(Part(s))) < Size(s)
     )
     module = load_module(path).main
     theorem = next(t for t in proof_contexts(module) if t.id == "Near!Goal")
-    facts = citable_facts(theorem.context)
+    facts = list_citable_facts(theorem.context)
     goal = theorem.context.goal
-    (nearest,) = relevant(facts, symbols_in([goal]), 1, heads_of(goal))
+    (nearest,) = select_relevant(facts, collect_symbols([goal]), 1, find_heads(goal))
     assert nearest.name == "Smaller"
 
 

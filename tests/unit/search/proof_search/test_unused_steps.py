@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, lines
-from tlaverify.search.proof_search.unused_steps import without_unused_steps
+from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 
 
 def proof(last: Draft) -> StepsProof:
@@ -20,7 +20,7 @@ def proof(last: Draft) -> StepsProof:
 
 
 def test_the_others_are_numbered_anew() -> None:
-    text = " ".join(line.strip() for line in lines(without_unused_steps(proof(ByProof(("<1>4",))), 1)))
+    text = " ".join(line.strip() for line in lines(drop_unused_steps(proof(ByProof(("<1>4",))), 1)))
     assert text == (
         r"<1>1. B OBVIOUS <1>2. PICK x \in S : TRUE OBVIOUS "
         "<1>3. C <2>1. D BY <1>1 <2> QED BY <2>1 <1> QED BY <1>3"
@@ -28,9 +28,9 @@ def test_the_others_are_numbered_anew() -> None:
 
 
 def test_an_open_step_may_need_any_of_them() -> None:
-    assert without_unused_steps(proof(OpenLeaf()), 1) == proof(OpenLeaf())
+    assert drop_unused_steps(proof(OpenLeaf()), 1) == proof(OpenLeaf())
 
 
 def test_a_lone_qed_becomes_the_proof() -> None:
     draft = StepsProof((DraftStep("1", "A", OBVIOUS), DraftStep("", "QED", ByProof(("Lemma",)))))
-    assert without_unused_steps(draft, 1) == ByProof(("Lemma",))
+    assert drop_unused_steps(draft, 1) == ByProof(("Lemma",))

@@ -8,7 +8,7 @@ import pytest
 
 from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.language.syntax import ast
-from tlaverify.search.repair.statements import names_in, rename_symbols
+from tlaverify.search.repair.statements import collect_names, rename_symbols
 
 
 def module(body: str) -> ModuleEditor:
@@ -31,7 +31,7 @@ def test_any_citations_can_be_removed(proof: str) -> None:
     for gone in (chosen for n in range(1, 5) for chosen in combinations(items, n)):
         after = ModuleEditor(editor.apply(editor.uncite(theorem.proof, set(map(id, gone)))))
         assert not after.tree.problems and after.comments == editor.comments
-        assert names_in(after.tree) == {"TRUE"} | names_in(*items) - names_in(*gone)
+        assert collect_names(after.tree) == {"TRUE"} | collect_names(*items) - collect_names(*gone)
 
 
 @pytest.mark.parametrize(

@@ -10,10 +10,10 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.graph.guards import common_guard, with_guard
-from tlaverify.search.graph.names import lemma_titles
+from tlaverify.search.graph.guards import add_guard, find_common_guard
+from tlaverify.search.graph.names import suggest_titles
 from tlaverify.search.graph.nesting import nest_quantifiers
-from tlaverify.search.infer.clauses.simplify import simplified
+from tlaverify.search.infer.clauses.simplify import simplify_lemma
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, Sequences
@@ -62,8 +62,8 @@ def test_a_lemma_is_written_for_people_and_for_tlapm(
     exports = load_module(path).main.exports
     types, lemma = exports["Types"], exports["Found"]
     assert isinstance(types, Defined) and isinstance(lemma, Defined)
-    formula = nest_quantifiers(simplified(lemma.definition.body, [types.definition.body]))
-    assert (show(formula, ONE_LINE), lemma_titles(formula)[0]) == (written, name)
+    formula = nest_quantifiers(simplify_lemma(lemma.definition.body, [types.definition.body]))
+    assert (show(formula, ONE_LINE), suggest_titles(formula)[0]) == (written, name)
 
 
 @pytest.mark.parametrize(
@@ -84,8 +84,8 @@ def test_a_lemma_gets_the_guard_of_the_others(found: str, written: str | None, t
     defined = load_module(path).main.exports["Found"]
     assert isinstance(defined, Defined)
     lemmas = [*conjuncts(defined.definition.body)]
-    assert common_guard(lemmas[:2]) is None
-    common = common_guard(lemmas)
+    assert find_common_guard(lemmas[:2]) is None
+    common = find_common_guard(lemmas)
     assert common is not None
-    formula = with_guard(lemmas[0], *common)
+    formula = add_guard(lemmas[0], *common)
     assert (formula and show(formula, ONE_LINE)) == written

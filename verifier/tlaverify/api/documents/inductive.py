@@ -26,7 +26,7 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     suggestion = as_suggestion(next_step(table))
     if written is not None:
         suggestion = Suggestion("check the proof", shlex.join(["verify", "all", written]))
-    cells = table.cells(CellStatus.UNKNOWN) if table.interrupted else ()
+    cells = table.select_cells(CellStatus.UNKNOWN) if table.interrupted else ()
     left = tuple((f"{cell.conjunct}/{cell.column.name}", INTERRUPTED) for cell in cells)
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()
     left += table.left_out

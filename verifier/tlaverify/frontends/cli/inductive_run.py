@@ -24,7 +24,7 @@ from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
-from tlaverify.search.inductive.earlier_proof import lost_claim
+from tlaverify.search.inductive.earlier_proof import find_lost_claim
 from tlaverify.search.inductive.table import InvarianceClaim, LiveCells
 
 if TYPE_CHECKING:
@@ -128,7 +128,7 @@ def _print_and_write(
 def _require_nothing_lost(target: Path, claim: InvarianceClaim) -> None:
     """Raise UsageProblem if the file has a claim that the proof lacks. No other file has its lemmas."""
     require_generated(target)
-    if target.exists() and (lost := lost_claim(target.read_text(encoding="utf-8"), claim)):
+    if target.exists() and (lost := find_lost_claim(target.read_text(encoding="utf-8"), claim)):
         message = f"{target} is not replaced: it proves {lost}, and the new proof does not"
         raise UsageProblem(message, "name another file with --write FILE, or delete that one")
 

@@ -17,7 +17,7 @@ from tlaverify.report.answers.table import row_lines, success_line, summary, tab
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import Listener
 from tlaverify.search.answers.subject import Question
-from tlaverify.search.engine.turns import share_left
+from tlaverify.search.engine.turns import get_share_left
 
 _NO_WRAPPING: Final = 1_000
 
@@ -119,5 +119,5 @@ class Printer:
 
     def _live_table(self) -> Iterator[str]:
         yield from row_lines([(n, self._activities.get(n) or "open") for n in self._names], _NO_WRAPPING)
-        if (left := share_left()) < 1:
+        if (left := get_share_left()) < 1:
             yield f"  {1 - left:.0%} of the budget used"

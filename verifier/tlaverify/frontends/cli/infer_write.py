@@ -144,10 +144,10 @@ def _has_other_theorems(file: Path, proofs: Iterable[str]) -> bool:
     """Whether the generated module in ``file`` has theorems for checks without a new proof."""
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
-    from tlaverify.search.repair.generate import theorem_name
+    from tlaverify.search.repair.generate import name_theorem
 
     text = read_source(file).text if file.is_file() else ""
-    others = listed_after(THEOREMS, text) - set(map(theorem_name, proofs))
+    others = listed_after(THEOREMS, text) - set(map(name_theorem, proofs))
     return bool(others and others - auxiliary_theorems(ModuleEditor(text).tree, text))
 
 
@@ -171,7 +171,7 @@ def _update(
     console: Console,
 ) -> str | None:
     from tlaverify.check.ledger.files import definition_digests
-    from tlaverify.search.repair.generate import theorem_for, write_single_proof
+    from tlaverify.search.repair.generate import find_theorem, write_single_proof
     from tlaverify.search.repair.run import Repairer, RepairOptions
     from tlaverify.search.repair.workbench import Workbench
 
@@ -196,7 +196,7 @@ def _update(
         console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None
     version = Workbench(file, roots, Workspace(), prover).read(result.after)
-    if missing := [n for n in report.proofs if theorem_for(version, report, n) is None]:
+    if missing := [n for n in report.proofs if find_theorem(version, report, n) is None]:
         console.text(f"{file} is not written, because no theorem could be added for {', '.join(missing)}")
         return None
     _note_assumptions(report, version, console)

@@ -31,7 +31,7 @@ from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.report.diagnostics import source_lines
 from tlaverify.report.failures import failure
-from tlaverify.search.repair.protected import code_of, dependents
+from tlaverify.search.repair.protected import list_dependents, read_code
 from tlaverify.search.repair.run import ModuleRepair, Repairer, RepairOptions
 
 if TYPE_CHECKING:
@@ -105,11 +105,13 @@ def _proof_files(selectors: Sequence[str], settings: Settings, every: Sequence[P
     for file in list(found.values()):
         if not file.path.is_file():
             raise UsageProblem(f"there is no file or folder {file.path}")
-        for other in dependents(file.path, every) if str(file.path) in map(str, map(Path, selectors)) else ():
+        for other in (
+            list_dependents(file.path, every) if str(file.path) in map(str, map(Path, selectors)) else ()
+        ):
             found.setdefault(other.resolve(), ModuleFile(other, True, file.roots))
-    files = [f for f in found.values() if _THEOREM.search(code_of(f.path))]
+    files = [f for f in found.values() if _THEOREM.search(read_code(f.path))]
     paths = [f.path for f in files]
-    return sorted(files, key=lambda f: -len(dependents(f.path, paths)))
+    return sorted(files, key=lambda f: -len(list_dependents(f.path, paths)))
 
 
 def _repair_file(repairer: Repairer, file: ModuleFile) -> tuple[ModuleRepair, bytes]:

@@ -25,7 +25,7 @@ from tlaverify.frontends.lsp.text import TextLines, text_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.syntax import ast
-from tlaverify.search.proof_search.decompose import decompositions
+from tlaverify.search.proof_search.decompose import list_decompositions
 
 if TYPE_CHECKING:
     from tlaverify.frontends.lsp.lsp import Server
@@ -122,7 +122,7 @@ def _searches(
         yield types.Command(f"Find a proof of this {what}", FIND, arguments=given)
         yield types.Command(f"Split this {what} into steps", SPLIT, arguments=given)
         for one in bare.obligations[:1]:
-            for way in decompositions(one.obligation):
+            for way in list_decompositions(one.obligation):
                 yield types.Command(way.title, DECOMPOSE, arguments=[*given, way.title])
     elif whole.status is EditorStatus.PROVED or whole.open:
         yield types.Command("Drop citations that this proof does not need", DROP_UNUSED, arguments=given)

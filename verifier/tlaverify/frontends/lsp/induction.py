@@ -29,14 +29,14 @@ def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
     name = next((u.name for u in units if u.span.line <= line <= u.span.end_line), "")
     if not isinstance(entry := module.exports.get(name), Defined):
         return
-    from tlaverify.search.answers.subject import state_predicates
-    from tlaverify.search.infer.problem.types import find_typing, typing_of
+    from tlaverify.search.answers.subject import list_state_predicates
+    from tlaverify.search.infer.problem.types import extract_typing, find_typing
 
-    if name in state_predicates(module):
+    if name in list_state_predicates(module):
         yield (name,)
         with suppress(DiagnosticError):
             system = read_system(module)
-            types, own = find_typing(system), typing_of(system, ref(entry.definition.symbol), name)
+            types, own = find_typing(system), extract_typing(system, ref(entry.definition.symbol), name)
             if types is not None and types.name and (own is None or types.types.keys() - own.types.keys()):
                 yield types.name, name
 

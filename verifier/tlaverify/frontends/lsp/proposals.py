@@ -20,8 +20,8 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import SufficientPremises, cite
-from tlaverify.search.proof_search.decompose import decompositions
-from tlaverify.search.proof_search.facts import citable_facts
+from tlaverify.search.proof_search.decompose import list_decompositions
+from tlaverify.search.proof_search.facts import list_citable_facts
 from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver, OutOfBudget
@@ -103,9 +103,9 @@ def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, 
     """
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
-        searcher, facts = _searcher(prover), citable_facts(theorem.context)
+        searcher, facts = _searcher(prover), list_citable_facts(theorem.context)
         obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), step) if o.omitted)
-        way = next((d for d in decompositions(obligation) if d.title == title), None)
+        way = next((d for d in list_decompositions(obligation) if d.title == title), None)
         if way is None:
             raise NothingFound("the step has changed in the meantime")
         problem = Subgoal(theorem, obligation, facts, searcher, level_below(step))
@@ -114,7 +114,7 @@ def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, 
             for part in obligations_of_draft(theorem, draft, step):
                 found = cite(part, facts, searcher) if part.omitted else None
                 if isinstance(found, SufficientPremises):
-                    by = replace(problem, obligation=part).by(CitationHistory(searcher).shorten(found))
+                    by = replace(problem, obligation=part).write_by(CitationHistory(searcher).shorten(found))
                     draft = replaced(draft, {part.step: by}, step)
         except OutOfBudget:
             on_progress("the rest is left open")

@@ -286,7 +286,9 @@ def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) 
     elif isinstance(outcome, Synthesised) and outcome.checked.unproved:
         missing = missing_assumptions(problem, outcome)
     definitions = problem.system.definitions
-    assumed = outcome.list_assumptions(problem) if isinstance(outcome, Synthesised) else problem.assumptions()
+    assumed = (
+        outcome.list_assumptions(problem) if isinstance(outcome, Synthesised) else problem.list_assumptions()
+    )
     return replace(
         invariant,
         module=problem.additions.module or problem.system.module.name,
@@ -324,7 +326,7 @@ def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:
         action=trace.actions[0] if trace.actions else PrintedAction(step.action, []),
         breaks=_flat(step.way.goal),
         together=[value.name for value in step.apart.values],
-        missing=step.apart.words(),
+        missing=step.apart.describe(),
     )
 
 
@@ -335,9 +337,9 @@ def _describe_proof(found: Synthesised) -> ProofJson:
         text=checked.text,
         obligations=len(checked.results),
         unproved=[
-            _describe_unproved(r, checked.statement(r) or _flat(goals[r.id])) for r in checked.unproved
+            _describe_unproved(r, checked.find_statement(r) or _flat(goals[r.id])) for r in checked.unproved
         ],
-        missing=found.apart.words() if found.apart else "",
+        missing=found.apart.describe() if found.apart else "",
     )
 
 

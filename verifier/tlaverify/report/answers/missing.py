@@ -7,19 +7,19 @@ from collections.abc import Iterator
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted
-from tlaverify.search.infer.premises.assumptions import disjoint
-from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.premises.assumptions import state_disjoint
+from tlaverify.search.infer.premises.missing_assumptions import guess_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Synthesised
 
 
 def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:
-    r"""The missing assumptions: those of ``likely_assumptions``, and ``S \cap T = {}`` for constant sets.
+    r"""The missing assumptions: those of ``guess_assumptions``, and ``S \cap T = {}`` for constant sets.
 
     The latter are suggested if S and T have common elements in the counterexample to a proof step.
     """
     formulas = [
-        *likely_assumptions(problem, [n.formula for n in found.lemmas.values()]),
+        *guess_assumptions(problem, [n.formula for n in found.lemmas.values()]),
         *_apart(problem, found),
     ]
     return list(dict.fromkeys(formulas))
@@ -30,4 +30,4 @@ def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:
         verdict = result.verdict
         if not isinstance(verdict, Refuted) or not isinstance(verdict.counterexample, Refutation):
             continue
-        yield from disjoint(problem.system, verdict.counterexample.counterexample.constants)
+        yield from state_disjoint(problem.system, verdict.counterexample.counterexample.constants)

@@ -74,7 +74,7 @@ def _explain_failure(name: str, attempt: ProofAttempt) -> str:
     if checked is None and isinstance(outcome, Synthesised):
         checked = outcome.checked
     if checked is not None and checked.unproved:
-        first = shorten(checked.statement(checked.unproved[0]) or checked.unproved[0].step, _MAX_WIDTH)
+        first = shorten(checked.find_statement(checked.unproved[0]) or checked.unproved[0].step, _MAX_WIDTH)
         share = f"{len(checked.unproved)} of {len(checked.results)}"
         return f"{share} obligations of its proof are open, such as {first}"
     return "no proof was found"

@@ -180,7 +180,7 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> 
         return
     yield f"{name} is not proved: {len(checked.unproved)} of {len(checked.results)} obligations are open"
     for result in checked.unproved:
-        yield from ("", f"  {checked.statement(result) or result.step}")
+        yield from ("", f"  {checked.find_statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
             yield from _wrap_after_head("     ", f"unknown: {result.verdict.reason}", width)
         elif isinstance(result.verdict, Refuted):

@@ -14,7 +14,7 @@ from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.premises.model_assumptions import instantiated
+from tlaverify.search.infer.premises.model_assumptions import list_instantiated_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import (
     Falsified,
@@ -66,7 +66,7 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
     yield from path_lines(outcome.trace, "initial state", width)
     if outcome.missing_assumptions:
         yield ""
-        known = instantiated(outcome.trace.instance.system.module)
+        known = list_instantiated_assumptions(outcome.trace.instance.system.module)
         for fact in (known[f] for f in outcome.missing_assumptions if f in known):
             note = (
                 f"ASSUME {fact.name} of {fact.module} is not an assumption of a module that instantiates it"
@@ -119,7 +119,7 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
     yield f"the open step: Inv /\\ {step.action} => P', where Inv is the invariant so far, and P is"
     yield "  " + show(unfold_head(step.way.goal, problem.system.definitions), width, 2)
     yield ""
-    yield from textwrap.wrap(stuck.open.apart.words(), width)
+    yield from textwrap.wrap(stuck.open.apart.describe(), width)
 
 
 def _proof_lines(
@@ -148,7 +148,7 @@ def _proof_lines(
         yield from textwrap.wrap(f"{said}; what blocks a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
     for result in left:
-        yield from ("", f"  {found.checked.statement(result) or result.step}")
+        yield from ("", f"  {found.checked.find_statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
             yield from textwrap.wrap(
                 f"unknown: {result.verdict.reason}", width, initial_indent="     ", subsequent_indent="     "
@@ -157,7 +157,7 @@ def _proof_lines(
             yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
     yield ""
     if found.apart is not None:
-        yield from textwrap.wrap(f"the first of these states: {found.apart.words()}", width)
+        yield from textwrap.wrap(f"the first of these states: {found.apart.describe()}", width)
 
 
 def proved_sentence(name: str, found: Synthesised) -> str:

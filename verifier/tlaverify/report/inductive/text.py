@@ -108,7 +108,7 @@ def _details(table: InductionTable, width: int, verbose: bool) -> Iterator[str]:
     false = {row.name for row in table.rows if row.violated is not None}
     violated = (*(row.violated for row in table.rows if row.violated), *table.in_model.violated)
     parts = [words.violation_details(answer, width) for answer in violated]
-    for cell in (*table.cells(CellStatus.COUNTEREXAMPLE), *table.cells(CellStatus.UNKNOWN)):
+    for cell in (*table.select_cells(CellStatus.COUNTEREXAMPLE), *table.select_cells(CellStatus.UNKNOWN)):
         if (verbose or cell.conjunct not in false) and not (table.interrupted and cell.refutation is None):
             parts.append([*textwrap.wrap(words.cell_headline(cell), width), *words.cell_details(cell, width)])
     full = len(parts) if verbose else _MAX_DETAILS

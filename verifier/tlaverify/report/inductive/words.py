@@ -35,11 +35,11 @@ def title(table: InductionTable) -> str:
 
 def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
-    proved, refuted, unknown = (len([*table.cells(status)]) for status in CellStatus)
+    proved, refuted, unknown = (len([*table.select_cells(status)]) for status in CellStatus)
     parts = [f"{proved} of {proved + refuted + unknown} cells proved"]
     if refuted:
         parts.append(f"{refuted} with a counterexample")
-    untried = sum(cell.reason == NOT_REACHED for cell in table.cells(CellStatus.UNKNOWN))
+    untried = sum(cell.reason == NOT_REACHED for cell in table.select_cells(CellStatus.UNKNOWN))
     if unknown > untried:
         parts.append(f"{unknown - untried} unknown")
     if untried:
@@ -128,7 +128,7 @@ def next_step(table: InductionTable) -> NextStep:
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
     if types_note(table) and table.types:
         return NextStep("add the type invariant", command(table, *table.types))
-    cells = (*table.cells(CellStatus.COUNTEREXAMPLE), *table.cells(CellStatus.UNKNOWN))
+    cells = (*table.select_cells(CellStatus.COUNTEREXAMPLE), *table.select_cells(CellStatus.UNKNOWN))
     return (
         cell_next_step(table, cells[0])
         if cells

@@ -36,20 +36,20 @@ from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, guess_assumptions
 from tlaverify.search.infer.premises.model_assumptions import (
     choices,
     excluding,
+    generalise_constants,
     holds_in_model,
-    model_assumptions,
     switches,
 )
-from tlaverify.search.infer.problem.additions import Additions, open_module, with_assumptions
+from tlaverify.search.infer.problem.additions import Additions, add_assumptions, open_module
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.infer.question import SafetyGoal, choose_typing, goal_of, problem_of
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_goal, make_problem
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
-from tlaverify.search.invariance.partial_proof import partial_proof
+from tlaverify.search.invariance.partial_proof import write_partial_proof
 from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
@@ -109,11 +109,11 @@ class InvariantSearch:
                 hint = "write the proof beside the specification, or into a folder without a copy of it"
                 raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])
 
-    def system(self) -> TransitionSystem:
+    def get_system(self) -> TransitionSystem:
         """The transition system with the assumptions of the command line."""
         return self._open_system(())[0]
 
-    def assuming(self) -> tuple[TransitionSystem, Additions]:
+    def assume_model(self) -> tuple[TransitionSystem, Additions]:
         """The transition system with the assumptions of the command line and of the TLC model.
 
         The model suggests none if no state can be explored.  Its exploration reports why.
@@ -144,26 +144,26 @@ class InvariantSearch:
         def conclude(problem: Problem, outcome: Inference) -> ProofAttempt:
             attempt = self._certify(formula, replace(problem, title=name), outcome)
             if self.partial and is_open(outcome):
-                return replace(attempt, partial=partial_proof(outcome))
+                return replace(attempt, partial=write_partial_proof(outcome))
             return attempt
 
         started = time.perf_counter()
         try:
-            goal = goal_of(self.subject.program.main, formula)
+            goal = make_goal(self.subject.program.main, formula)
             problem, outcome = self.search(goal, budget, true_in_model, progress, assumed)
             try:
                 attempt = conclude(problem, outcome)
             except BudgetSpent:  # the search is over, so its result must not get lost
                 attempt = conclude(problem, outcome)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            attempt = ProofAttempt(refused=refusal_reasons(error))
+            attempt = ProofAttempt(refused=explain_refusal(error))
         except KeyboardInterrupt:
             attempt = ProofAttempt(interrupted=True)
         except BudgetSpent:
             attempt = ProofAttempt()
         return replace(attempt, seconds=time.perf_counter() - started)
 
-    def warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
+    def list_warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""
         unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
         return [possibly_vacuous(None, unmet)] if unmet else []
@@ -179,16 +179,16 @@ class InvariantSearch:
         attempt = ProofAttempt(
             problem,
             outcome,
-            assumptions=tuple(problem.assumptions(outcome.unused_assumptions)),
+            assumptions=tuple(problem.list_assumptions(outcome.unused_assumptions)),
             interrupted=outcome.interrupted or checked.interrupted,
         )
         if checked.unproved:
             return attempt
         assumed = [assumption for _, assumption in attempt.assumptions]
-        objection = self.objection(builtin("[]", formula), assumed, checked.module, checked.results)
+        objection = self.find_objection(builtin("[]", formula), assumed, checked.module, checked.results)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
-    def objection(
+    def find_objection(
         self, claim: Term, assumed: Sequence[Term], proof: Snapshot, results: Sequence[Result]
     ) -> str | None:
         """Why the proof does not show ``Spec => claim`` under the assumptions; None if it does.
@@ -223,9 +223,11 @@ class InvariantSearch:
                 shared=shared,
             )
 
-        problem = self.problem(goal, (*self.assumptions, *assumed))
+        problem = self.make_problem(goal, (*self.assumptions, *assumed))
         fixed = choices(problem.system)
-        small = self.problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
+        small = (
+            self.make_problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
+        )
         outcome = search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
@@ -234,7 +236,7 @@ class InvariantSearch:
             if not more:
                 break
             progress(_OTHER_CHOICES)
-            problem = self.problem(goal, (*problem.from_model, *more))
+            problem = self.make_problem(goal, (*problem.from_model, *more))
             outcome = search(problem)
         return problem, outcome
 
@@ -242,40 +244,40 @@ class InvariantSearch:
     def _goals(self) -> tuple[SafetyGoal, ...]:
         """The invariants of the subject."""
         formulas = (c.formula for c in self.subject.checks if c.kind is CheckKind.INVARIANT and c.formula)
-        return tuple(goal_of(self.subject.program.main, formula) for formula in formulas)
+        return tuple(make_goal(self.subject.program.main, formula) for formula in formulas)
 
     @cached_property
     def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
-        system = self.system()
+        system = self.get_system()
         if not isinstance(system, SystemWithExamples):
             return ()
         checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
-        stated = tuple(model_assumptions(system, checked))
+        stated = tuple(generalise_constants(system, checked))
         if self.with_switches and is_large(system):
             # A goal that needs a switch would start anew, and share no lemma.  The others' proofs drop it.
             stated += tuple(f for f in switches(system) if f not in system.assumed)
         system, additions = self._open_system(stated)
         assert isinstance(system, SystemWithExamples)
         self._typing = choose_typing(system, self.question.typing, additions, partial=True)
-        problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
-        likely = dict.fromkeys(f for problem in problems for f in likely_assumptions(problem))
+        problems = (make_problem(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
+        likely = dict.fromkeys(f for problem in problems for f in guess_assumptions(problem))
         return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
 
-    def problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
+    def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
         system, additions = self._open_system(from_model)
         if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
             system, additions = self._open_system(from_model, (goal.term,))
         if self._typing is None:  # all properties share it
             self._typing = choose_typing(system, self.question.typing, additions, partial=True)
-        goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
-        problem = problem_of(system, goal, self._typing, additions)
+        goals = (make_problem(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
+        problem = make_problem(system, goal, self._typing, additions)
         return replace(problem, related=tuple(p.searched for p in goals), model=self._model_states)
 
     @cached_property
     def _model_states(self) -> ModelStates | None:
-        system = self.system()
+        system = self.get_system()
         if not isinstance(system, SystemWithExamples) or any(
             c not in system.examples for c in system.constants if not c.arity
         ):
@@ -283,7 +285,7 @@ class InvariantSearch:
         states = self.explored()
         if states is not None and self.is_costly():
             with suppress(NotExplored):
-                return ModelStates(small_instances(self.assuming()[0], 2)[0].constants)
+                return ModelStates(small_instances(self.assume_model()[0], 2)[0].constants)
         return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
 
     def _open_system(
@@ -309,7 +311,7 @@ class InvariantSearch:
             self._systems[key] = (
                 (system, additions)
                 if model is None
-                else with_assumptions(model.examples(system), additions, from_model, model.name)
+                else add_assumptions(model.examples(system), additions, from_model, model.name)
             )
         return self._systems[key]
 
@@ -323,7 +325,7 @@ def _find_refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | Non
     return next((r.counterexample.constants for r in refutations if isinstance(r, Refutation)), None)
 
 
-def refusal_reasons(error: Exception) -> tuple[Diagnostic, ...]:
+def explain_refusal(error: Exception) -> tuple[Diagnostic, ...]:
     """What to say of an error that ended the search."""
     if isinstance(error, DiagnosticError):
         return tuple(error.diagnostics)

@@ -20,14 +20,14 @@ from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.graph.cells import CellProof, distinct
+from tlaverify.search.graph.cells import CellProof, deduplicate
 from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.graph.nesting import nest_quantifiers
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import list_words
-from tlaverify.search.infer.clauses.simplify import NUMBERS, simplified
+from tlaverify.search.infer.clauses.simplify import NUMBERS, simplify_lemma
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.proof.module import build_abbreviated_proof
@@ -45,7 +45,7 @@ def collect_proofs(
     found = [(theorem, attempt, _choose_source(attempt, abbreviate)) for theorem, attempt in proofs]
     first = found[0][1].checked
     graph = ProofGraph(first.proof.problem.system)
-    extends = distinct(name for _, _, source in found for name in source.extends)
+    extends = deduplicate(name for _, _, source in found for name in source.extends)
     outline = Outline(first.name, extends, first.proof.outline.system)
     for _, attempt, source in found:
         program = attempt.checked.module.program
@@ -73,7 +73,9 @@ def _share_stuttering_definitions(outline: Outline) -> None:
     invariants = {induction.name for induction in inductions}
     shared = [name for i in inductions for name in i.stuttering.definitions if name not in invariants]
     for induction in inductions:
-        induction.stuttering = replace(induction.stuttering, definitions=distinct([induction.name, *shared]))
+        induction.stuttering = replace(
+            induction.stuttering, definitions=deduplicate([induction.name, *shared])
+        )
 
 
 class _Entry:
@@ -127,7 +129,7 @@ class _Entry:
 
     def _rename_citations(self, proof: ByProof) -> ByProof:
         return ByProof(
-            distinct(map(self._rename, proof.facts)), distinct(map(self._rename, proof.definitions))
+            deduplicate(map(self._rename, proof.facts)), deduplicate(map(self._rename, proof.definitions))
         )
 
     def _add_unit(self, unit: ModuleUnit, names: Mapping[str, str], place: dict[str, ModuleUnit]) -> None:
@@ -186,7 +188,9 @@ class _Entry:
         for lemma, target, action in self._list_reasons():
             self._graph.reasons.setdefault((self._rename(lemma), self._rename(target)), action)
 
-        roots = distinct(self._rename(c.name) for c in (proof.target, proof.types, *self._proof.step_goals))
+        roots = deduplicate(
+            self._rename(c.name) for c in (proof.target, proof.types, *self._proof.step_goals)
+        )
         induction.roots += roots
         old, new = (
             induction.stuttering,
@@ -213,7 +217,7 @@ class _Entry:
 
     def _add_step_lemma(self, induction: InductionLemmas, title: str) -> str:
         name = self._outline.take_name(f"{title}Steps")
-        goals = distinct(self._rename(goal.name) for goal in self._proof.step_goals)
+        goals = deduplicate(self._rename(goal.name) for goal in self._proof.step_goals)
         proof = self._proof.prove_stuttering(self._proof.graph.rows)
         stuttering = self._rename_citations(ByProof(proof.facts, (*proof.definitions, *self._abbreviations)))
         self._outline.step_lemmas[name] = StepLemma(induction, goals, stuttering)
@@ -266,7 +270,7 @@ def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dic
                 continue
             found[lemma.formula] = nest_quantifiers(lemma.formula)
             forms = dict.fromkeys(
-                nest_quantifiers(simplified(lemma.formula, types, fewer)) for fewer in (False, True)
+                nest_quantifiers(simplify_lemma(lemma.formula, types, fewer)) for fewer in (False, True)
             )
             candidates += [(lemma, form) for form in forms if form != found[lemma.formula]]
         context = replace(source, units=source.units[: names.index(proof.initiation)])

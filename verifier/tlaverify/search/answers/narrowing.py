@@ -17,7 +17,7 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
-from tlaverify.search.engine.turns import at_most
+from tlaverify.search.engine.turns import limit_seconds
 from tlaverify.search.infer.premises.model_assumptions import (
     choices,
     excluding_orders,
@@ -49,7 +49,7 @@ def narrow_attempt(
     The strongest assumptions are tried first, because most open invariants stay open even with those.
     A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
     """
-    system = search.system()
+    system = search.get_system()
     goals = conjunction([check.formula for check in search.subject.checks if check.formula is not None])
     chain = orders(system, goals)
     values = numeric_values(system, goals) if with_values else []
@@ -57,7 +57,7 @@ def narrow_attempt(
     known = {*search.assumptions, *system.assumed}
     best = failed
     for assumed in filter(None, dict.fromkeys(tuple(f for f in level if f not in known) for level in levels)):
-        with at_most(budget * _SECONDS):
+        with limit_seconds(budget * _SECONDS):
             attempt = attempt_with(assumed)
         used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
         if attempt.proved:
@@ -74,9 +74,9 @@ def offer_order(
     budget: float,
 ) -> ProofAttempt:
     """Add to a violation with other constants the order under which the property is proved, if it is."""
-    system, attempt = search.system(), refuted
+    system, attempt = search.get_system(), refuted
     assumed: tuple[Term, ...] = ()
-    with at_most(budget * _SECONDS):
+    with limit_seconds(budget * _SECONDS):
         while attempt.violation is not None:
             more = excluding_orders(system, attempt.violation.trace.instance.constants)
             if set(more) <= set(assumed):
@@ -91,11 +91,11 @@ def refute_in_other_order(
     search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
 ) -> ProofAttempt:
     """Explore a small instance for each way to reverse the order of two of the model's numbers."""
-    system = search.assuming()[0]
+    system = search.assume_model()[0]
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
     numbers = {constant: value for constant, value in examples.items() if isinstance(value, int)}
     switches = {constant: value for constant, value in examples.items() if isinstance(value, Boolean | str)}
-    with at_most(budget * _REFUTING_SECONDS):
+    with limit_seconds(budget * _REFUTING_SECONDS):
         for lower, upper in permutations(numbers, 2):
             if numbers[lower] > numbers[upper]:
                 continue

@@ -9,7 +9,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.results import ASSERTIONS
 from tlaverify.search.answers.subject import Subject
-from tlaverify.search.engine.turns import seconds_spent
+from tlaverify.search.engine.turns import get_seconds_spent
 
 _PROBED_STATES: Final = 20
 _COSTLY_SECONDS: Final = 0.5
@@ -37,7 +37,7 @@ class PacedExploration:
         self.spent = 0.0
         self.is_costly = False
 
-    def step(self, states: int, seconds: float = inf) -> bool:
+    def advance(self, states: int, seconds: float = inf) -> bool:
         """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
         states = min(states, self._max_states)
         growth = min(_MAX_GROWTH, seconds / self.spent) if self.spent else _MAX_GROWTH
@@ -47,13 +47,13 @@ class PacedExploration:
             states,
             int(growth * self.limit) if self.is_costly else max(_FIRST_STATES, int(growth * self.limit)),
         )
-        began = seconds_spent()
+        began = get_seconds_spent()
         if not self.spent and self.limit > _PROBED_STATES:
             self._exploration.explore(_PROBED_STATES, interim=True)
-            self.is_costly = seconds_spent() - began > _COSTLY_SECONDS
+            self.is_costly = get_seconds_spent() - began > _COSTLY_SECONDS
             self.limit = _PROBED_STATES if self.is_costly else self.limit
         self._exploration.explore(self.limit, parallel=self._parallel)
-        self.spent += seconds_spent() - began
+        self.spent += get_seconds_spent() - began
         self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
         if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states
@@ -61,10 +61,10 @@ class PacedExploration:
 
     def explore(self, states: int, seconds: float = inf) -> None:
         """Take all steps up to these limits."""
-        while self.step(states, seconds):
+        while self.advance(states, seconds):
             pass
 
-    def notes(self) -> tuple[Diagnostic, ...]:
+    def list_notes(self) -> tuple[Diagnostic, ...]:
         """A note if the work has ended the exploration before the limit on states did."""
         if self.limit >= self._max_states or not self._is_unfinished():
             return ()

@@ -17,7 +17,7 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
+from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, explain_refusal
 from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.consistency import require_consistent
@@ -27,7 +27,7 @@ from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.question import SafetyGoal
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
-from tlaverify.search.properties.graphs import StateGraph, small_graphs
+from tlaverify.search.properties.graphs import StateGraph, explore_small_graphs
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.search.properties.parts import Liveness
 from tlaverify.search.properties.proof.module import PropertyPlan
@@ -61,7 +61,7 @@ class PropertySearch:
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
         started = time.perf_counter()
-        attempt = self.by_reduction()
+        attempt = self.prove_by_reduction()
         settled = attempt.proved or attempt.interrupted or attempt.violation or self.finding.violation
         if not settled and not (attempt.temporal and attempt.temporal.finite):
             try:
@@ -73,7 +73,7 @@ class PropertySearch:
                 pass  # the reduction says what is missing
         return replace(attempt, seconds=time.perf_counter() - started)
 
-    def by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
+    def prove_by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
         """Like ``attempt``, but without the strategies of ``verify prove``, and with further assumptions."""
         try:
             return (
@@ -82,7 +82,7 @@ class PropertySearch:
                 else self._search_proof(assumed)
             )
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            return ProofAttempt(refused=refusal_reasons(error))
+            return ProofAttempt(refused=explain_refusal(error))
         except KeyboardInterrupt:
             return ProofAttempt(interrupted=True)
         except BudgetSpent:
@@ -92,12 +92,12 @@ class PropertySearch:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
-            problem = self.invariants.problem(NO_GOAL, self.invariants.assumptions)
+            problem = self.invariants.make_problem(NO_GOAL, self.invariants.assumptions)
             if require_consistent(problem, self.invariants.prover):  # the proof might be vacuous
                 return None
             if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
                 checked, unused = found
-                stated = tuple(problem.assumptions(unused))
+                stated = tuple(problem.list_assumptions(unused))
                 return self._answer(
                     ProofAttempt(problem, None, assumptions=stated), PropertyOutcome(checked=checked)
                 )
@@ -108,7 +108,7 @@ class PropertySearch:
         checked = found.checked
         assert checked is not None
         assumed = [formula for _, formula in attempt.assumptions]
-        objection = self.invariants.objection(self._formula, assumed, checked.module, checked.results)
+        objection = self.invariants.find_objection(self._formula, assumed, checked.module, checked.results)
         attempt = replace(attempt, temporal=found)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
@@ -122,11 +122,11 @@ class PropertySearch:
         return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
 
     def _make_reducer(self, assumed: tuple[Term, ...]) -> Reducer:
-        problem = self.invariants.problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
+        problem = self.invariants.make_problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
         self.invariants.status("exploring small instances")
         graphs: list[StateGraph] = []
         with suppress(NotExplored):  # the prover may not need them
-            graphs = small_graphs(problem.system)
+            graphs = explore_small_graphs(problem.system)
         with suppress(NotExplored):
             if len(graphs) < 2 and problem.model is not None:
                 own = StateGraph(Instance(problem.system, problem.model.constants, in_order=True))
@@ -141,7 +141,7 @@ class PropertySearch:
             return ProofAttempt()
         reducer = self._make_reducer(())
         live = (p for p in reducer.parts if isinstance(p.claim, Liveness) and reducer.reduce(p) is None)
-        fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
+        fairness = dict.fromkeys(f for part in live for f in reducer.find_missing_fairness(part))
         return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
     def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
@@ -161,7 +161,7 @@ class PropertySearch:
                     continue
             if violation or unranked:
                 repeating = reducer.list_unranked_actions(unranked) if unranked else ()
-                fairness = reducer.missing_fairness(unranked) if unranked and violation else ()
+                fairness = reducer.find_missing_fairness(unranked) if unranked and violation else ()
                 temporal = PropertyOutcome(parts, unranked, tuple(fairness), repeating=repeating)
                 return ProofAttempt(violation=violation, temporal=temporal)
             attempt = self._prove_from_premises(parts, reducer, assumed)
@@ -187,7 +187,7 @@ class PropertySearch:
         added to the reducer, and the attempt has no outcome.
         """
         states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
-        conjectures = reducer.holders() if any(r.ranking for r in parts) else ()
+        conjectures = reducer.guess_holders() if any(r.ranking for r in parts) else ()
         problem, outcome = self.invariants.search(
             SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
             self.budget,
@@ -235,7 +235,7 @@ class PropertySearch:
             ),
             self.invariants.checker,
         )
-        stated = list(problem.assumptions(unused))
+        stated = list(problem.list_assumptions(unused))
         stated += [(plan.origin, f) for f in plan.assumed if all(f != g for _, g in stated)]
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
         attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)

@@ -57,10 +57,10 @@ from tlaverify.search.engine.turns import (
     Cost,
     ScheduledJob,
     Scheduler,
-    at_most,
+    get_seconds_spent,
+    limit_seconds,
     note_progress,
     pause,
-    seconds_spent,
 )
 
 if TYPE_CHECKING:
@@ -237,7 +237,7 @@ class _Session:
         )
 
     def _run(self) -> None:
-        began = seconds_spent()
+        began = get_seconds_spent()
         self._warn(self._subject.warnings)
         self._open_model()
         if self._list_problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
@@ -252,7 +252,7 @@ class _Session:
         if self._needs_proof_of_no_deadlock():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
-            self._finish_exploration(self._exploration, seconds_spent() - began)
+            self._finish_exploration(self._exploration, get_seconds_spent() - began)
         for check in self._checks:
             self._check_small(check)
         if self._proofs:
@@ -268,11 +268,11 @@ class _Session:
             # More states cannot settle a property that needs a proof, so the result would stay open.
             is_futile = self._subject.system.constants and any(map(self._is_open, self._checks))
             if not is_futile and any(
-                self._finding(check).status is not Status.VIOLATED for check in uncovered
+                self._get_finding(check).status is not Status.VIOLATED for check in uncovered
             ):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
             limit = paced.limit
-            self._warn(paced.notes())
+            self._warn(paced.list_notes())
         if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._proofs)
@@ -313,7 +313,7 @@ class _Session:
         if self._exploration is not None:
             self._paced.explore(states, seconds)
 
-    def _finding(self, check: Check) -> Finding:
+    def _get_finding(self, check: Check) -> Finding:
         if check in self._small:
             return self._small[check]
         return self._unexplored if self._exploration is None else self._exploration.finding(check)
@@ -326,7 +326,7 @@ class _Session:
     def _answer(self, check: Check) -> CheckAnswer:
         return CheckAnswer(
             check,
-            self._finding(check),
+            self._get_finding(check),
             self._attempts.get(check),
             proof=self._proofs.get(check),
             initial_only=is_about_initial_states(check, self._subject.system),
@@ -351,7 +351,7 @@ class _Session:
             options.roots,
             proof_file=options.proof_file,
             status=listener.status,
-            explored=self._explored_states,
+            explored=self._list_explored_states,
             is_costly=lambda: (
                 self._exploration is not None and (self._paced.is_costly or not self._paced.spent)
             ),
@@ -360,7 +360,7 @@ class _Session:
             with_switches=not self._question.assumed,
         )
 
-    def _explored_states(self) -> list[dict[Symbol, Value]] | None:
+    def _list_explored_states(self) -> list[dict[Symbol, Value]] | None:
         if self._exploration is None or (checker := self._exploration.checker) is None:
             return None
         instance = checker.model.instance
@@ -382,7 +382,7 @@ class _Session:
             self._explore(first_states, _FIRST_SECONDS)
             pause(Cost.WRITTEN)  # proofs without lemmas go first
             while scheduler.searching and self._exploration is not None:
-                if not self._paced.step(self._max_states, _EAGER_SECONDS):
+                if not self._paced.advance(self._max_states, _EAGER_SECONDS):
                     break
 
         def rank(seconds: float) -> float:
@@ -420,8 +420,8 @@ class _Session:
 
             assert check.formula is not None
             if check.kind is CheckKind.PROPERTY:
-                search = PropertySearch(self._search, check, self._finding(check), budget, lambda _: None)
-                return search.by_reduction(assumed)
+                search = PropertySearch(self._search, check, self._get_finding(check), budget, lambda _: None)
+                return search.prove_by_reduction(assumed)
             return self._search.attempt(
                 check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
             )
@@ -429,7 +429,7 @@ class _Session:
         def run(check: Check) -> None:
             from tlaverify.search.answers.narrowing import narrow_attempt, offer_order, refute_in_other_order
 
-            coverage, failed = self._finding(check).coverage, self._attempts[check]
+            coverage, failed = self._get_finding(check).coverage, self._attempts[check]
             with_values = bool(coverage.constraints) or not coverage.complete
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
@@ -450,27 +450,27 @@ class _Session:
 
         named  whether messages begin with the name of the check.
         """
-        known = self._finding(check).violation
+        known = self._get_finding(check).violation
 
         def follow_exploration() -> None:
             nonlocal known
-            if known is None and (known := self._finding(check).violation) is not None:
+            if known is None and (known := self._get_finding(check).violation) is not None:
                 raise _Refuted
-            is_late = seconds_spent() > self._options.budget * _NEEDLESS_PROOF_SECONDS
+            is_late = get_seconds_spent() > self._options.budget * _NEEDLESS_PROOF_SECONDS
             if is_late and self._options.proof_file is None and self._is_exhaustive(check):
                 raise BudgetSpent
 
-        def progress(message: str) -> None:
+        def report_progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
 
         def run() -> None:
             nonlocal known
             while True:
-                known = self._finding(check).violation
+                known = self._get_finding(check).violation
                 if known is not None and not self._needs_explanation(known):
                     return
                 with suppress(_Refuted):
-                    self._record(check, self._attempt(check, progress))
+                    self._record(check, self._attempt(check, report_progress))
                     return
 
         def rank(seconds: float) -> float:
@@ -494,12 +494,12 @@ class _Session:
     def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
         """Search for a proof; after a lasso, only for the missing fairness."""
 
-        def true_in_model() -> bool:
+        def is_true_in_model() -> bool:
             with suppress(BudgetSpent):  # the violation with other constants must not get lost
                 pause(Cost.FALLBACK)  # one in the user's own model would be the better answer
-            return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+            return self._get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
-        finding, budget = self._finding(check), self._options.budget
+        finding, budget = self._get_finding(check), self._options.budget
         if self._is_unconstrained(check):
             return ProofAttempt(refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),))
         if check.kind is CheckKind.PROPERTY:
@@ -512,12 +512,12 @@ class _Session:
             attempt = ProofAttempt()
             # An error, such as an ASSUME that no small constants satisfy, must not hide a violation.
             ignored = [DiagnosticError] if finding.status is Status.VIOLATED else []
-            with at_most(budget * seconds), suppress(*ignored):
+            with limit_seconds(budget * seconds), suppress(*ignored):
                 attempt = self._search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
             return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
         if finding.coverage.states:
             self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
-        return self._search.attempt(check.name, check.formula, budget, true_in_model, progress)
+        return self._search.attempt(check.name, check.formula, budget, is_true_in_model, progress)
 
     def _record(self, check: Check, attempt: ProofAttempt) -> None:
         """Keep the result of a search."""
@@ -532,9 +532,11 @@ class _Session:
         if check.formula is not None or attempt.proved:
             self._attempts[check] = attempt
         # More states may still explain a failure, and SYMMETRY or VIEW may hide a violation in the model.
-        if attempt.proved or (attempt.violation is not None and not self._finding(check).coverage.reductions):
+        if attempt.proved or (
+            attempt.violation is not None and not self._get_finding(check).coverage.reductions
+        ):
             self._announce(check)
-            self._warn(self._search.warnings(attempt))
+            self._warn(self._search.list_warnings(attempt))
         if attempt.interrupted:
             raise KeyboardInterrupt
 
@@ -567,7 +569,9 @@ class _Session:
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._max_states)
-        finding = check_small_instances(self._search.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
+        finding = check_small_instances(
+            self._search.get_system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS)
+        )
         if self._subject.model is None:
             self._small[check] = finding
         elif finding.coverage.states:

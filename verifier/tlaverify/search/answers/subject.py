@@ -57,7 +57,7 @@ class Question:
     lemmas: tuple[str, ...] = ()
     overrides: ModelRecord = NO_OVERRIDES
 
-    def roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
+    def list_roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
         """The include folders of the model, and then the given ones.  Raises DiagnosticError."""
         return (*find_record(self.file, self.configuration, self.overrides).include, *given)
 
@@ -84,13 +84,13 @@ class Subject:
     @property
     def has_steps_of_model(self) -> bool:
         """Whether there is a model, and it has the initial predicate and the steps of ``system``."""
-        return self.model is not None and _same_steps(self.system, self.model.system())
+        return self.model is not None and _have_same_steps(self.system, self.model.system())
 
     @property
     def differs_from_spec(self) -> bool:
         """Whether one of the user's modules has a ``Spec`` with other steps."""
         specs = (own_spec(module) for module in self.program.modules.values() if not module.library)
-        return any(own is not None and not _same_steps(own, self.system) for own in specs)
+        return any(own is not None and not _have_same_steps(own, self.system) for own in specs)
 
 
 def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
@@ -124,14 +124,14 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
             message=f"searching without a TLC configuration: {cause.message}{where}",
             severity="warning",
         )
-        subject = _subject(question, own, None)
+        subject = _build_subject(question, own, None)
         return replace(subject, warnings=(*subject.warnings, ignored))
-    return _subject(question, own, model)
+    return _build_subject(question, own, model)
 
 
-def _subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
+def _build_subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
     wider = own if model is None else model.program
-    named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
+    named = [find_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
     configured = () if model is None else model.checks(model.system())
     named = [
         (check if claimed else _restore_temporal_check(check, own.main, model), claimed)
@@ -139,14 +139,14 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     ]
     theorems: list[tuple[str, Check]] = []
     if not named and not any(c.formula is not None for c in configured):
-        theorems = sorted(_open_theorems(own.main), key=lambda t: t[1].kind is not CheckKind.INVARIANT)
-        named = [named_check(own.main, name) for name, _ in theorems[:1]]
+        theorems = sorted(_list_open_theorems(own.main), key=lambda t: t[1].kind is not CheckKind.INVARIANT)
+        named = [find_check(own.main, name) for name, _ in theorems[:1]]
         if not named and model is None and not question.lemmas:
-            names = ", ".join(state_predicates(own.main)) or "P"
+            names = ", ".join(list_state_predicates(own.main)) or "P"
             raise _make_refusal(
                 own.main, "no property is named", (f"name a state predicate with --property: {names}",)
             )
-    system = _system(question, own.main, model, [s for _, s in named if s is not None])
+    system = _choose_system(question, own.main, model, [s for _, s in named if s is not None])
     checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
     if model is not None:
         others = [
@@ -154,7 +154,7 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
         ]
         if question.properties:
             skipped = [(c, "not selected by --property") for c in others]
-        elif question.specification or _same_steps(system, model.system()):
+        elif question.specification or _have_same_steps(system, model.system()):
             checks += tuple(others)
         else:
             skipped = [(c, f"{model.name} is about {model.system().name}") for c in configured]
@@ -168,10 +168,10 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
     system = in_module(system, program.main)
     warnings = (
-        *_warnings(wider),
-        *_other_specification(question, own.main, system, checks),
+        *_list_warnings(wider),
+        *_warn_of_other_specification(question, own.main, system, checks),
         *question_warnings(model, system, checks),
-        *_other_kind(checks, configured, model),
+        *_warn_of_other_kind(checks, configured, model),
     )
     theorem = theorems[0][0] if theorems else ""
     return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
@@ -186,7 +186,7 @@ def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | 
     return Check(CheckKind.PROPERTY, check.name, formula) if model.replaces_temporal(formula) else check
 
 
-def _system(
+def _choose_system(
     question: Question, module: ModuleInfo, model: TlcModel | None, claimed: Sequence[TransitionSystem]
 ) -> TransitionSystem:
     """The specification that the question is about.
@@ -215,19 +215,23 @@ def _system(
     beside = Path(model.place.path).stem == module.name and model.configuration.named("specification")
     if own is None or not question.properties or question.configuration is not None or beside:
         return configured
-    return configured if _same_behaviours(own, configured) else own
+    return configured if _have_same_behaviours(own, configured) else own
 
 
-def _same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
+def _have_same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
     return (one.init, one.next) == (other.init, other.next)
 
 
-def _same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
+def _have_same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
     subscripts = [set(components(system.subscript, system.definitions)) for system in (one, other)]
-    return _same_steps(one, other) and {*one.fairness} == {*other.fairness} and subscripts[0] == subscripts[1]
+    return (
+        _have_same_steps(one, other)
+        and {*one.fairness} == {*other.fairness}
+        and subscripts[0] == subscripts[1]
+    )
 
 
-def _other_kind(
+def _warn_of_other_kind(
     checks: Sequence[Check], configured: Sequence[Check], model: TlcModel | None
 ) -> Iterator[Diagnostic]:
     """A warning if a named predicate is checked in all states, but by TLC only in the initial ones."""
@@ -242,12 +246,12 @@ def _other_kind(
             )
 
 
-def _other_specification(
+def _warn_of_other_specification(
     question: Question, module: ModuleInfo, system: TransitionSystem, checks: Sequence[Check]
 ) -> Iterator[Diagnostic]:
     """A note if the user may take the answer for one about ``Spec``."""
     own = None if question.specification else own_spec(module)
-    same = _same_behaviours if any(c.kind is CheckKind.PROPERTY for c in checks) else _same_steps
+    same = _have_same_behaviours if any(c.kind is CheckKind.PROPERTY for c in checks) else _have_same_steps
     if own is not None and not same(own, system):
         yield Diagnostic(
             "other-question",
@@ -263,7 +267,7 @@ def _has(module: ModuleInfo, name: str) -> bool:
     return module.scope.lookup(name.partition("!")[0]) is not None or name in theorems
 
 
-def named_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem | None]:
+def find_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem | None]:
     """The check for a definition or a theorem, and the specification that the theorem is about."""
     entry = module.scope.lookup(name)
     if isinstance(entry, Defined) and not entry.definition.params:
@@ -288,15 +292,15 @@ def named_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem 
     return check_of(module, name, sides[1], temporal=True), read_system(module, theorem.id)
 
 
-def _open_theorems(module: ModuleInfo) -> Iterator[tuple[str, Check]]:
+def _list_open_theorems(module: ModuleInfo) -> Iterator[tuple[str, Check]]:
     """The id and the check of each theorem ``Spec => Property`` without a proof."""
     for theorem in module.theorems:
         if theorem.node.proof is None or isinstance(theorem.node.proof, ast.OmittedProof):
             with suppress(DiagnosticError):  # it is about no specification
-                yield theorem.id, named_check(module, theorem.id)[0]
+                yield theorem.id, find_check(module, theorem.id)[0]
 
 
-def state_predicates(module: ModuleInfo) -> Iterator[str]:
+def list_state_predicates(module: ModuleInfo) -> Iterator[str]:
     """The names of the module's state predicates, except ``Init``."""
     library = library_modules()
     for name, entry in module.exports.items():
@@ -307,7 +311,7 @@ def state_predicates(module: ModuleInfo) -> Iterator[str]:
                 yield name
 
 
-def _warnings(program: Program) -> list[Diagnostic]:
+def _list_warnings(program: Program) -> list[Diagnostic]:
     """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
     modules = (m for m in program.modules.values() if not m.library)
     found = dict.fromkeys(d for m in modules for d in warnings_of(Program({m.name: m}, m)))

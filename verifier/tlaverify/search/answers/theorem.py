@@ -24,7 +24,7 @@ from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
-from tlaverify.search.answers.subject import Question, Subject, named_check
+from tlaverify.search.answers.subject import Question, Subject, find_check
 from tlaverify.search.engine.turns import ScheduledJob, Scheduler
 from tlaverify.search.properties.proof.module import build_property_proof
 
@@ -54,7 +54,7 @@ def prove_property(
     if program is None:
         return None
     try:
-        check, system = named_check(program.main, theorem.unit.id)
+        check, system = find_check(program.main, theorem.unit.id)
         if system is None or check.formula is None:
             return None
         invariants = InvariantSearch(
@@ -75,7 +75,7 @@ def prove_property(
         else:
             attempt = PropertySearch(
                 invariants, check, Finding(Status.NOT_CHECKED), budget, on_status
-            ).by_reduction()
+            ).prove_by_reduction()
     except DiagnosticError:
         return None
     found = attempt.temporal

@@ -48,7 +48,7 @@ class Checker:
         self._proofs: Final[dict[str, Result]] = {}
         self._results: Final[dict[tuple[str, Options], Result]] = {}
 
-    def known(self, obligation: Obligation, options: Options, any_effort: bool = True) -> Result | None:
+    def recall(self, obligation: Obligation, options: Options, any_effort: bool = True) -> Result | None:
         """The obligation's result from an earlier question; None if the solvers would have to be asked.
 
         any_effort  whether a proof counts that was found with other options.
@@ -83,7 +83,7 @@ class Checker:
             self._stored.keep_failure(name, obligation, options)
         return None
 
-    def results(
+    def stream_results(
         self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True
     ) -> Iterator[tuple[int, Result]]:
         """Yield the index and the result of each obligation as soon as it is known.
@@ -92,11 +92,11 @@ class Checker:
         """
         new = []
         for index, obligation in enumerate(obligations):
-            if (result := self.known(obligation, options, any_effort)) is None:
+            if (result := self.recall(obligation, options, any_effort)) is None:
                 new.append(index)
             else:
                 yield index, result
-        for batch in _batches(new, options):
+        for batch in _split_into_batches(new, options):
             failed = False
             for number, result in self._ask([obligations[i] for i in batch], options):
                 if result.verdict != Unknown(CANCELLED):
@@ -129,12 +129,12 @@ class Checker:
     def check(
         self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True
     ) -> list[Result]:
-        """Like ``results``, in the order of the obligations."""
-        found = dict(self.results(obligations, options, any_effort))
+        """Like ``stream_results``, in the order of the obligations."""
+        found = dict(self.stream_results(obligations, options, any_effort))
         return [found[index] for index in range(len(obligations))]
 
 
-def _batches(indices: list[int], options: Options) -> Iterator[list[int]]:
+def _split_into_batches(indices: list[int], options: Options) -> Iterator[list[int]]:
     """Split a question, so that a turn can end between the parts.  Without a scheduler it stays whole."""
     size = len(indices)
     if METER.alarm < inf:

@@ -83,7 +83,7 @@ class _Coroutine(greenlet):
     expected  the cost that it has announced last.
     queued    orders the jobs of equal rank.
     blocking  whether it is paused between checkpoints, which keeps the jobs that share its objects waiting.
-    atomic    whether it is inside ``without_checkpoints``.
+    atomic    whether it is inside ``suspend_checkpoints``.
     deadline  the value of ``spent`` from which it gets BudgetSpent at a checkpoint.
     """
 
@@ -210,10 +210,10 @@ class Scheduler:
     def note_progress(self) -> None:
         self._last_progress, self._overtime = self._spent + METER.spent - self._turn_began, 0
 
-    def share_left(self) -> float:
+    def get_share_left(self) -> float:
         return max(0.0, 1 - (self._spent + METER.spent - self._turn_began) / self._budget)
 
-    def spent_by(self, coroutine: _Coroutine) -> int:
+    def measure_work(self, coroutine: _Coroutine) -> int:
         """The work of the running job, including this turn."""
         return coroutine.spent + METER.spent - self._turn_began
 
@@ -226,14 +226,14 @@ def pause(cost: Cost) -> None:
 
 
 @contextmanager
-def at_most(seconds: float) -> Iterator[None]:
+def limit_seconds(seconds: float) -> Iterator[None]:
     """Inside the ``with``, the job gets BudgetSpent at the first pause after this many nominal seconds."""
     coroutine = getcurrent()
     if not isinstance(coroutine, _Coroutine):  # outside a job, nothing pauses
         yield
         return
     before = coroutine.deadline
-    coroutine.deadline = min(before, coroutine.scheduler.spent_by(coroutine) + seconds * SECOND)
+    coroutine.deadline = min(before, coroutine.scheduler.measure_work(coroutine) + seconds * SECOND)
     try:
         yield
     finally:
@@ -241,7 +241,7 @@ def at_most(seconds: float) -> Iterator[None]:
 
 
 @contextmanager
-def without_checkpoints() -> Iterator[None]:
+def suspend_checkpoints() -> Iterator[None]:
     """Inside the ``with``, no job runs that shares objects with this one.
 
     The code must not call ``pause``.
@@ -263,15 +263,15 @@ def note_progress() -> None:
         coroutine.scheduler.note_progress()
 
 
-def share_left() -> float:
+def get_share_left() -> float:
     """The share of the budget that remains; 1 outside a job."""
     coroutine = getcurrent()
-    return coroutine.scheduler.share_left() if isinstance(coroutine, _Coroutine) else 1.0
+    return coroutine.scheduler.get_share_left() if isinstance(coroutine, _Coroutine) else 1.0
 
 
-def seconds_spent() -> float:
+def get_seconds_spent() -> float:
     """The nominal seconds that the running job has spent; outside a job, those of the whole thread."""
     coroutine = getcurrent()
     return (
-        coroutine.scheduler.spent_by(coroutine) if isinstance(coroutine, _Coroutine) else METER.spent
+        coroutine.scheduler.measure_work(coroutine) if isinstance(coroutine, _Coroutine) else METER.spent
     ) / SECOND

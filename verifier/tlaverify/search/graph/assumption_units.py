@@ -11,7 +11,7 @@ from tlaverify.check.proofs.spelling import assumption_text
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.search.infer.clauses.nouns import camel, first_words
+from tlaverify.search.infer.clauses.nouns import take_first_words, to_camel_case
 
 _KINDS: Final = {
     "\\in": "Type",
@@ -23,20 +23,22 @@ _KINDS: Final = {
 }
 
 
-def assumption_name(formula: Term) -> str:
+def name_assumption(formula: Term) -> str:
     r"""``NType`` for ``N \in Nat``, and ``KeysFinite`` for ``IsFiniteSet(Keys)``."""
-    constants = first_words((camel(s.name) for s in symbols_in(formula) if s.kind is Kind.CONSTANT), 2)
+    constants = take_first_words(
+        (to_camel_case(s.name) for s in symbols_in(formula) if s.kind is Kind.CONSTANT), 2
+    )
     operator = formula.op.name if isinstance(formula, Apply) and constants else ""
     return "".join(constants) + _KINDS.get(operator, "Assumption")
 
 
-def added_assumption(name: str, text: str, origin: str) -> ModuleUnit:
+def write_added_assumption(name: str, text: str, origin: str) -> ModuleUnit:
     """``origin`` is ``--assume`` or the name of a TLC configuration."""
     comment = Comment.ASKED if origin == "--assume" else Comment.ADDED.format(origin)
     return ModuleUnit("ASSUME", name, text, comment=comment)
 
 
-def unnamed_assumption(name: str, formula: Term, text: str, module: ModuleInfo) -> ModuleUnit:
+def write_unnamed_assumption(name: str, formula: Term, text: str, module: ModuleInfo) -> ModuleUnit:
     """A lemma that cites an ASSUME by its formula.  Unlike a copy, it fails if the ASSUME is weakened."""
     text = assumption_text(formula, module.assumes, module.scope) or text
     comment = Comment.UNNAMED.format(

@@ -10,12 +10,12 @@ from typing import Final
 
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.builder import CellBuilder
-from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, distinct
+from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
 from tlaverify.search.graph.facts.helpers import Helpers, is_large
-from tlaverify.search.graph.facts.library_facts import triggered_facts
+from tlaverify.search.graph.facts.library_facts import list_triggered_facts
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
-from tlaverify.search.infer.problem.counting import without_counting
+from tlaverify.search.infer.problem.counting import eliminate_counting
 from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
@@ -65,7 +65,7 @@ class OpenCell:
     def with_all_premises(self) -> CellPlan:
         if self.key.column == INIT or self.plan.implied:
             return self.plan
-        return replace(self.plan, premises=distinct((*self.plan.premises, *self.builder.graph.conjuncts)))
+        return replace(self.plan, premises=deduplicate((*self.plan.premises, *self.builder.graph.conjuncts)))
 
 
 def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
@@ -115,9 +115,9 @@ def _cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
     if cell.quorum_facts or not cell.builder.sizes.matter:
         return
     system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
-    if without_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
+    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
-    for facts in (*triggered_facts(terms, system), ()):
+    for facts in (*list_triggered_facts(terms, system), ()):
         yield replace(cell.plan, facts=facts)
 
 

@@ -10,15 +10,24 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.systems.actions import is_about_one_action
-from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, CellProof, distinct, join_steps
+from tlaverify.search.graph.cells import (
+    INIT,
+    NEXT,
+    WHOLE,
+    CellKey,
+    CellPlan,
+    CellProof,
+    deduplicate,
+    join_steps,
+)
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, StepLemma
 from tlaverify.search.graph.scope import AT_MOST_ONE, ProofScope
 from tlaverify.search.graph.sizes import SizeFacts
 from tlaverify.search.graph.writer import list_labels, write_proof
-from tlaverify.search.infer.problem.counting import without_counting
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.counting import eliminate_counting
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 
 
@@ -36,7 +45,7 @@ class CellBuilder:
         self.graph: Final = graph
         self.scope: Final = ProofScope(problem, graph, name, operators)
         self.outline: Final = self.scope.outline
-        names = [unused_name(preferred, self.scope.taken) for preferred in THEOREMS]
+        names = [pick_unused_name(preferred, self.scope.taken) for preferred in THEOREMS]
         self.whole, self.initiation, self.consecution, self.step_lemma, self.safe = names
         if not graph.select(Role.STEP_GOAL):
             self.step_lemma = self.consecution
@@ -74,7 +83,7 @@ class CellBuilder:
 
     def list_definitions(self, conjuncts: Collection[str]) -> list[str]:
         """The names of the conjuncts, and of the definitions that they use."""
-        return [*conjuncts, *self.scope.definitions(self.graph.rows[name].formula for name in conjuncts)]
+        return [*conjuncts, *self.scope.list_definitions(self.graph.rows[name].formula for name in conjuncts)]
 
     def state_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         """The step of a cell, without its proof."""
@@ -97,7 +106,10 @@ class CellBuilder:
 
     def _cite(self, key: CellKey, plan: CellPlan) -> Draft:
         terms = self.list_terms(key, plan)
-        definitions = [*self.scope.definitions(terms[:1]), *self.list_definitions(_list_conjuncts(key, plan))]
+        definitions = [
+            *self.scope.list_definitions(terms[:1]),
+            *self.list_definitions(_list_conjuncts(key, plan)),
+        ]
         if key.conjunct == WHOLE:
             definitions.insert(0, self.whole)
         proof = self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
@@ -107,18 +119,18 @@ class CellBuilder:
 
     def _prove_by_uniqueness(self, conjunct: str, plan: CellPlan, proof: ByProof) -> Draft:
         """For ``Cardinality(S) <= 1``, first show that any two elements are equal."""
-        unique = without_counting(self.graph.rows[conjunct].formula, self.problem.system.definitions)
+        unique = eliminate_counting(self.graph.rows[conjunct].formula, self.problem.system.definitions)
         if unique is None:
             return proof
         theorem = self.scope.add_set_fact(AT_MOST_ONE)
         proof = replace(proof, facts=tuple(fact for fact in proof.facts if fact != theorem))
-        first = CellProof(f"({self.scope.line(unique)})", primed=plan.primed, proof=proof)
+        first = CellProof(f"({self.scope.print_line(unique)})", primed=plan.primed, proof=proof)
         return join_steps(
-            [first.as_step("1")], distinct(self.list_definitions([conjunct])), [theorem], level=2
+            [first.as_step("1")], deduplicate(self.list_definitions([conjunct])), [theorem], level=2
         )
 
     def prove_stuttering(self, conjuncts: Collection[str]) -> ByProof:
-        subscript = self.scope.definitions([self.problem.system.subscript])
+        subscript = self.scope.list_definitions([self.problem.system.subscript])
         return self.scope.cite_for_stuttering([self.whole, *subscript, *self.list_definitions(conjuncts)])
 
     def conclude(self, goal: str, link: DraftStep) -> None:
@@ -162,11 +174,11 @@ class CellBuilder:
             action, definitions = text.step if stuttering in by_column else text.next, text.above_actions
         else:
             action, definitions = "(" + " \\/ ".join(case.action for case in cases) + ")", ()
-        premises = distinct(name for case in cases for name in case.premises)
-        primed = distinct(name for case in cases for name in case.primed)
+        premises = deduplicate(name for case in cases for name in case.premises)
+        primed = deduplicate(name for case in cases for name in case.primed)
         row = replace(cases[0], premises=premises, action=action, primed=primed, column=NEXT)
         return row.split(cases, definitions)
 
 
 def _list_conjuncts(key: CellKey, plan: CellPlan) -> tuple[str, ...]:
-    return distinct((*plan.premises, *plan.primed, key.conjunct))
+    return deduplicate((*plan.premises, *plan.primed, key.conjunct))

@@ -124,13 +124,13 @@ class CellProof:
             if isinstance(leaf, ByProof):
                 facts += (fact for fact in leaf.facts if not fact.startswith("<"))
                 definitions += leaf.definitions
-        return ByProof(distinct(facts), distinct(definitions))
+        return ByProof(deduplicate(facts), deduplicate(definitions))
 
     @property
     def dependencies(self) -> tuple[str, ...]:
         """The other conjuncts that the cell assumes."""
         names = (*self.premises, *self.primed)
-        return distinct(name for name in names if name != self.conjunct)
+        return deduplicate(name for name in names if name != self.conjunct)
 
     def split(self, cases: Iterable[CellProof], definitions: tuple[str, ...]) -> CellProof:
         """Prove the cell by cases.  ``definitions`` turn Next into the disjunction of their actions."""
@@ -143,8 +143,8 @@ class CellProof:
         return replace(
             self,
             conjunct=names.get(self.conjunct, self.conjunct),
-            premises=distinct(names.get(name, name) for name in self.premises),
-            primed=distinct(names.get(name, name) for name in self.primed),
+            premises=deduplicate(names.get(name, name) for name in self.premises),
+            primed=deduplicate(names.get(name, name) for name in self.primed),
             proof=renamed_proof(self.proof, names),
             cases=tuple(case.rename(names) for case in self.cases),
         )
@@ -183,7 +183,7 @@ class CellProof:
         return replace(self, premises=premises, primed=primed, cases=cases)
 
 
-def distinct(names: Iterable[str]) -> tuple[str, ...]:
+def deduplicate(names: Iterable[str]) -> tuple[str, ...]:
     """The names in their order, without repetitions and empty ones."""
     return tuple(dict.fromkeys(name for name in names if name))
 

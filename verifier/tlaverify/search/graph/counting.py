@@ -26,7 +26,7 @@ from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import replace_leaves
 from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 _MAX_FAILURES: Final = 2
 """After this many steps have failed with the whole portfolio, the others get only its first passes."""
@@ -40,7 +40,7 @@ def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials
     old, new = {}, {}
     for obligation, leaf in trials.list_leaves(graph, outline):
         theorem = obligation.step.split("!")[1]
-        if theorem not in outline.below and (proof := _with_lemmas(obligation, leaf, equal, subsets)):
+        if theorem not in outline.below and (proof := _cite_lemmas(obligation, leaf, equal, subsets)):
             old[obligation.step], new[obligation.step] = leaf, proof
     if not new:
         return
@@ -59,14 +59,14 @@ def _add_lemmas(graph: ProofGraph, outline: Outline) -> list[str]:
     """Add the two lemmas, and return their names."""
     names = {name: outline.take_name(name) for name in ("EqualSizes", "SubsetSizes")}
     declared = {*outline.declared, *graph.rows, *outline.above, *outline.below}
-    variables = {name: unused_name(name, declared) for name in "STUxy"}
+    variables = {name: pick_unused_name(name, declared) for name in "STUxy"}
     template = (files(__package__) / "counting_proof.txt").read_text(encoding="utf-8")
     for unit in template_units(template, names | variables):
         outline.above[unit.name] = replace(unit, comment=Comment.COUNTING)
     return list(names.values())
 
 
-def _with_lemmas(obligation: Obligation, leaf: ByProof, equal: str, subsets: str) -> ByProof | None:
+def _cite_lemmas(obligation: Obligation, leaf: ByProof, equal: str, subsets: str) -> ByProof | None:
     """None if the step counts no set in the state."""
     visible = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
     if not counts_state(obligation.goal, visible):

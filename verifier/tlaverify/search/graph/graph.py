@@ -26,10 +26,10 @@ from tlaverify.search.graph.cells import (
     CellKey,
     CellPlan,
     CellProof,
-    distinct,
+    deduplicate,
 )
-from tlaverify.search.graph.nesting import with_quantifiers_in_line
-from tlaverify.search.infer.clauses.simplify import NUMBERS, clause_of
+from tlaverify.search.graph.nesting import join_quantifier_lines
+from tlaverify.search.infer.clauses.simplify import NUMBERS, split_clause
 
 
 class Role(IntEnum):
@@ -71,7 +71,7 @@ class GraphRow:
     @property
     def dependencies(self) -> tuple[str, ...]:
         initially = self.initiation.dependencies if self.initiation else ()
-        return distinct((*self.consecution.dependencies, *initially))
+        return deduplicate((*self.consecution.dependencies, *initially))
 
 
 class ProofGraph:
@@ -143,7 +143,7 @@ class ProofGraph:
     def list_open_cells(self) -> list[CellKey]:
         return [key for key in self.plans if self.find_proved_plan(key) is None]
 
-    def inductive_subset(self) -> list[str]:
+    def find_inductive_subset(self) -> list[str]:
         """The largest set of rows whose cells are all proved from premises within the set."""
 
         def list_failing(kept: list[str]) -> set[str]:
@@ -179,14 +179,14 @@ class ProofGraph:
         """The conjuncts that quantify over numbers.  They seldom have a term that can serve as a trigger."""
         found = set()
         for name in self.conjuncts:
-            bounds, _, _ = clause_of(self.rows[name].formula)
+            bounds, _, _ = split_clause(self.rows[name].formula)
             if any(is_builtin_of(bound.domain, NUMBERS) for bound in bounds):
                 found.add(name)
         return found
 
     def reach(self, names: Iterable[str]) -> list[str]:
         """The named rows and all that they depend on, in the order of the graph."""
-        reached = list(distinct(self.replaced.get(name, name) for name in names))
+        reached = list(deduplicate(self.replaced.get(name, name) for name in names))
         for name in reached:  # grows during the iteration
             reached += [
                 other for other in self.rows[name].dependencies if other in self.rows and other not in reached
@@ -200,7 +200,7 @@ class ProofGraph:
     def list_definitions(self, names: Iterable[str]) -> tuple[str, ...]:
         """What a step must expand to use these conjuncts."""
         cells = filter(None, (self.rows[name].initiation for name in names))
-        return distinct(name for cell in cells for name in cell.citations.definitions)
+        return deduplicate(name for cell in cells for name in cell.citations.definitions)
 
     def exchange_premise(self, cell: CellProof, old: str, new: Sequence[str]) -> CellProof:
         """Return a leaf cell with these conjuncts in place of the premise ``old``."""
@@ -208,8 +208,8 @@ class ProofGraph:
         for premise in cell.premises:
             premises += new if premise == old else [premise]
         cited = cell.citations
-        proof = replace(cited, definitions=distinct((*cited.definitions, *self.list_definitions(new))))
-        cell = replace(cell, premises=distinct(premises), proof=proof)
+        proof = replace(cited, definitions=deduplicate((*cited.definitions, *self.list_definitions(new))))
+        cell = replace(cell, premises=deduplicate(premises), proof=proof)
         return cell if old in new else cell.rename({old: ""})
 
     def update(self, cells: Iterable[CellProof]) -> None:
@@ -253,7 +253,7 @@ class ProofGraph:
 
 def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 4) -> str:
     """The text of a formula in the system's module; by default, as the indented body of a definition."""
-    return with_quantifiers_in_line(show(formula, width, names=NamesAt(system.module.scope)))
+    return join_quantifier_lines(show(formula, width, names=NamesAt(system.module.scope)))
 
 
 def _count_demands(row: GraphRow) -> tuple[int, ...]:

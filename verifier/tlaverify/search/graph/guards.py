@@ -21,11 +21,11 @@ from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
 from tlaverify.search.graph.consequences import can_change_premise, has_overlapping_lemmas
 from tlaverify.search.graph.graph import ProofGraph, print_formula
-from tlaverify.search.graph.names import lemma_titles, name_lemma
+from tlaverify.search.graph.names import name_lemma, suggest_titles
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_context
-from tlaverify.search.infer.clauses.simplify import clause_of
+from tlaverify.search.infer.clauses.simplify import split_clause
 
 _ELEMENT: Final = placeholder("element")
 
@@ -34,19 +34,19 @@ def use_common_guard(graph: ProofGraph, outline: Outline, trials: CellTrials) ->
     """Restate each lemma that lacks the guard, if all cells can be proved with its new form."""
     if not has_overlapping_lemmas(graph, outline):
         return
-    common = common_guard(graph.rows[name].formula for name in graph.own_lemmas)
+    common = find_common_guard(graph.rows[name].formula for name in graph.own_lemmas)
     if common is None:
         return
     for name in graph.own_lemmas:
-        if (formula := with_guard(graph.rows[name].formula, *common)) is not None:
+        if (formula := add_guard(graph.rows[name].formula, *common)) is not None:
             _try_restating(graph, outline, trials, name, formula)
 
 
-def common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
+def find_common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
     """A set, and the condition on one element that most lemmas have; None unless two lemmas share one."""
     counts: Counter[tuple[Term, Term]] = Counter()
     for lemma in lemmas:
-        bounds, given, _ = clause_of(lemma)
+        bounds, given, _ = split_clause(lemma)
         guards = (
             (bound.domain, substitute(condition, {bound.symbol: ref(_ELEMENT)}))
             for bound in bounds
@@ -57,24 +57,24 @@ def common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
     return next((guard for guard, count in counts.most_common(1) if count > 1), None)
 
 
-def with_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
+def add_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
     """The lemma with the guard on its witness, or in place of conditions that ignore the element."""
-    bounds, given, shown = clause_of(lemma)
+    bounds, given, shown = split_clause(lemma)
     if not given or len(shown) != 1 or {*variables_in(guard, {})} & {*variables_in(lemma, {})}:
         return None
     (result,) = shown
 
-    def guards_of(variables: Iterable[Bound]) -> list[Term]:
+    def list_guards(variables: Iterable[Bound]) -> list[Term]:
         return [substitute(guard, {_ELEMENT: ref(b.symbol)}) for b in variables if b.domain == domain]
 
     if isinstance(result, Bind) and result.binder is Binder.EXISTS:
         witnesses, body = open_bind(result)
-        guards = guards_of(witnesses)
+        guards = list_guards(witnesses)
         result = exists(witnesses, conjunction([*guards, *conjuncts(body)]))
     elif any(condition.free for condition in given):
         return None
     else:
-        given = guards = guards_of(bounds)
+        given = guards = list_guards(bounds)
     return forall(bounds, builtin("=>", conjunction(given), result)) if guards else None
 
 
@@ -100,5 +100,5 @@ def _try_restating(
     graph.update(changed)
     row.formula, row.definition = formula, text
     graph.reasons.clear()  # they were found for the old lemmas
-    if lemma not in lemma_titles(formula)[:1]:
+    if lemma not in suggest_titles(formula)[:1]:
         graph.rename(lemma, outline.take_name(name_lemma(formula, outline.taken)))

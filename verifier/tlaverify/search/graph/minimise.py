@@ -65,7 +65,7 @@ def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> N
         _Step(obligation, leaf, graph, outline) for obligation, leaf in trials.list_leaves(graph, outline)
     ]
     for step in steps:
-        found = trials.checker.known(step.obligation, trials.choose_options(_EFFORT))
+        found = trials.checker.recall(step.obligation, trials.choose_options(_EFFORT))
         if found and found.proved and _is_easy(found):
             step.effort = _EASY_EFFORT
     minimise(steps, trials.run, _MAX_WORK, _MAX_WORK_OF_STEP)
@@ -135,10 +135,10 @@ class _Step(ShrinkingLeaf[str]):
         self.remove(())
 
     def without(self, names: Collection[str]) -> Obligation:
-        goal, gone = self.obligation.goal, _with_primed(names)
-        if any(self._name(premise) in gone for premise in self._premises()):
-            kept = [premise for premise in self._premises() if self._name(premise) not in gone]
-            goal = builtin("=>", conjunction(kept), self._conclusion())
+        goal, gone = self.obligation.goal, _add_primed(names)
+        if any(self._name(premise) in gone for premise in self._list_premises()):
+            kept = [premise for premise in self._list_premises() if self._name(premise) not in gone]
+            goal = builtin("=>", conjunction(kept), self._get_conclusion())
         return replace(
             self.obligation,
             goal=goal,
@@ -149,7 +149,7 @@ class _Step(ShrinkingLeaf[str]):
     def remove(self, names: Collection[str]) -> None:
         """Remove these citations, and the definitions that only they have led to."""
         self.obligation, gone = self.without(names), set(names)
-        self.idle.update(_with_primed(names))
+        self.idle.update(_add_primed(names))
         stated = [h.statement for h in self.obligation.hypotheses if h.name not in COUNTING_FACTS]
         if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
             reached = self._reach_symbols(self.obligation.goal, *terms)
@@ -191,11 +191,11 @@ class _Step(ShrinkingLeaf[str]):
         known = self.obligation.definitions
         return symbols_in(conjunction(terms), {s: known[s] for s in self.obligation.visible if s in known})
 
-    def _conclusion(self) -> Term:
+    def _get_conclusion(self) -> Term:
         goal = self.obligation.goal
         return goal.args[1] if is_builtin(goal, "=>") else goal
 
-    def _premises(self) -> list[Term]:
+    def _list_premises(self) -> list[Term]:
         goal = self.obligation.goal
         return [*conjuncts(goal.args[0])] if is_builtin(goal, "=>") else []
 
@@ -205,14 +205,14 @@ class _Step(ShrinkingLeaf[str]):
         return called(premise.op, self.obligation.names) if isinstance(premise, Apply) else ""
 
     def _list_next_types(self) -> list[str]:
-        names = [*map(self._name, self._premises())]
+        names = [*map(self._name, self._list_premises())]
         return [f"{name}'" for name in names if name in self._types and f"{name}'" in names]
 
     def _list_lemmas(self) -> list[str]:
         """The expanded lemmas, apart from those without which the search had a counterexample."""
-        shown, lemmas = self._reach_symbols(self._conclusion()), self._conjuncts - self._types
-        if self._graph.system.next in self._premises():  # a single action may not need them
-            conclusion = self._name(self._conclusion())
+        shown, lemmas = self._reach_symbols(self._get_conclusion()), self._conjuncts - self._types
+        if self._graph.system.next in self._list_premises():  # a single action may not need them
+            conclusion = self._name(self._get_conclusion())
             lemmas -= {lemma for lemma, target in self._graph.reasons if f"{target}'" == conclusion}
         return [
             n for n in reversed(self.proof.definitions) if n in lemmas and self._symbols.get(n) not in shown
@@ -249,7 +249,7 @@ def _is_easy(result: Result) -> bool:
     )
 
 
-def _with_primed(names: Collection[str]) -> set[str]:
+def _add_primed(names: Collection[str]) -> set[str]:
     return {*names, *(f"{name}'" for name in names)}
 
 

@@ -41,7 +41,7 @@ def nest_quantifiers(formula: Term) -> Term:
     return body
 
 
-def with_quantifiers_in_line(text: str) -> str:
+def join_quantifier_lines(text: str) -> str:
     """Join the leading quantifiers of a printed formula, which would otherwise form a staircase."""
     first, *rest = text.split("\n")
     while rest and _QUANTIFIERS.fullmatch(first) and (second := _QUANTIFIERS.fullmatch(rest[0])):

@@ -10,12 +10,12 @@ from tlaverify.check.proofs.module import ProofModule
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import FIRST_PASSES, Effort
-from tlaverify.search.engine.turns import seconds_spent, without_checkpoints
-from tlaverify.search.graph.cells import distinct
+from tlaverify.search.engine.turns import get_seconds_spent, suspend_checkpoints
+from tlaverify.search.graph.cells import deduplicate
 from tlaverify.search.graph.facts.operators import Use, find_uses, guess_facts
 from tlaverify.search.graph.facts.writer import OperatorFacts
 from tlaverify.search.graph.trials import CellTrials, list_obligations
-from tlaverify.search.infer.mining.walks import Walks, evidence
+from tlaverify.search.infer.mining.walks import Walks, gather_evidence
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.sites import Site
 
@@ -43,7 +43,7 @@ class OperatorTheorems:
             for site, use in find_uses(formula, problem.system).items():
                 key = canonical(site.close(site.term))
                 if key not in self._facts and self._wasted < _MAX_WASTE:
-                    with without_checkpoints():  # or another search may take the same names
+                    with suspend_checkpoints():  # or another search may take the same names
                         self._facts[key] = self._prove_best_guess(problem, site, use)
                 found[site] = self._facts.get(key)
         return found
@@ -53,22 +53,22 @@ class OperatorTheorems:
         taken.update(problem.system.module.scope.names)
         guesses = guess_facts(problem, site, use, partial(self._is_true, problem), taken)
         for facts in guesses:
-            began = seconds_spent()
+            began = get_seconds_spent()
             if self._is_proved(problem, facts):
                 return facts
-            self._wasted += seconds_spent() - began
+            self._wasted += get_seconds_spent() - began
             if self._wasted >= _MAX_WASTE:
                 break
         return None
 
     def _is_true(self, problem: Problem, formula: Term) -> bool:
         if self._walks is None:
-            self._walks = evidence(problem, _WALK_SHARE)
-        return all(walks.counterexample(formula) is None for walks in self._walks)
+            self._walks = gather_evidence(problem, _WALK_SHARE)
+        return all(walks.find_counterexample(formula) is None for walks in self._walks)
 
     def _is_proved(self, problem: Problem, facts: OperatorFacts) -> bool:
         trials, added = self._trials, problem.additions
-        extends = distinct(
+        extends = deduplicate(
             (added.module or problem.system.module.name, "TLAPS", *added.extends, *facts.extends)
         )
         snapshot = trials.read(ProofModule(trials.path.stem, extends, facts.units).text())

@@ -14,7 +14,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import print_formula
 from tlaverify.search.graph.nesting import nest_quantifiers
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
 """The preferred names of the invariant and of the theorems about it."""
@@ -101,7 +101,7 @@ class Outline:
     lists_actions_once: bool = False
 
     def take_name(self, preferred: str) -> str:
-        name = unused_name(preferred, self.taken)
+        name = pick_unused_name(preferred, self.taken)
         self.taken.add(name)
         return name
 

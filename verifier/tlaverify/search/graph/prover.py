@@ -26,7 +26,7 @@ from tlaverify.search.graph.minimise import find_needed_assumptions
 from tlaverify.search.graph.open_steps import prove_open_steps
 from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.sizes import mentions_sizes
-from tlaverify.search.graph.trials import CellTrials, is_cut_short, list_obligations, reason_of
+from tlaverify.search.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
 from tlaverify.search.graph.writer import write_fact, write_trial
 from tlaverify.solvers.schedule.result import Result
 
@@ -315,7 +315,7 @@ class _Rounds:
                 if result.proved:
                     self._record_proof(key, batch[key])
                     continue
-                failure = CellFailure(batch[key], reason_of(result), is_cut_short(result), result.work)
+                failure = CellFailure(batch[key], explain_failure(result), is_cut_short(result), result.work)
                 self._graph.failures[key] = failure
                 self._prover.failures[self._builder.build_cell(key, batch[key]), effort] = failure
         for key in batch:
@@ -339,7 +339,7 @@ class _Rounds:
         trials = self._prover.trials
         while cells:
             keys, remaining = list(cells), {}
-            for index, result in trials.checker.results(
+            for index, result in trials.checker.stream_results(
                 [cells[key][0] for key in keys], trials.choose_options(effort)
             ):
                 key = keys[index]

@@ -17,7 +17,7 @@ from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.graph.writer import write_context
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 
 _MAX_TRIALS: Final = 30
 """Each trial reads the module again.  The comments of further lemmas name no action."""
@@ -87,6 +87,6 @@ class _ActionSearch:
         read = variables_in(row.formula, system.definitions)
         cases = cell.cases or [replace(cell, action=text) for text in self._outline.system.actions]
         for action, case in zip(system.actions, cases, strict=True):
-            assigned = dependencies_of(system).assigned[action.closed]
+            assigned = get_dependencies(system).assigned[action.closed]
             if row.role is Role.STEP_GOAL or not assigned or not assigned.isdisjoint(read):
                 yield action.name, case

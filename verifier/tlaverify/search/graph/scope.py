@@ -30,17 +30,26 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.assumption_units import added_assumption, assumption_name, unnamed_assumption
-from tlaverify.search.graph.cells import CellPlan, distinct
-from tlaverify.search.graph.facts.finite_sets import corollaries
-from tlaverify.search.graph.facts.helpers import Helpers, defining_equation, large_helpers, unexpanded
+from tlaverify.search.graph.assumption_units import (
+    name_assumption,
+    write_added_assumption,
+    write_unnamed_assumption,
+)
+from tlaverify.search.graph.cells import CellPlan, deduplicate
+from tlaverify.search.graph.facts.finite_sets import write_corollaries
+from tlaverify.search.graph.facts.helpers import (
+    Helpers,
+    find_large_helpers,
+    list_unexpanded,
+    state_defining_equation,
+)
 from tlaverify.search.graph.facts.operators import OPERATORS
-from tlaverify.search.graph.facts.selections import SELECT_SEQ, selection_units
+from tlaverify.search.graph.facts.selections import SELECT_SEQ, write_selection_units
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.outline import Outline, SystemText
 from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 
 AT_MOST_ONE: Final = "AtMostOneElement"
@@ -65,18 +74,18 @@ class ProofScope:
         self._names: Final = NamesAt(system.module.scope)
         self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
         self.taken: Final = {*system.module.scope.names, *graph.rows}
-        self.large_helpers: Final = large_helpers(system, problem.related or (problem.goal,))
-        extends = distinct((added.module or system.module.name, "TLAPS", *added.extends))
+        self.large_helpers: Final = find_large_helpers(system, problem.related or (problem.goal,))
+        extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
         self.outline: Final = Outline(name, extends, self._write_system())
         self.optional: Final[dict[Term, str]] = {}
         self._outsiders: Final = dict(self._find_outsiders())
         self._assumed: Final = [*self._add_assumptions(), *self._add_outsiders(), *self._add_selections()]
-        predicates = self.called(_named_conjuncts(system.assumed, system))
+        predicates = self.name_symbols(_list_named_conjuncts(system.assumed, system))
         self._assumed_predicates: Final = [
             n for n in predicates if n.partition("!")[0] in system.module.exports
         ]
-        self._specified, self.opening = self._specification()
-        self.specification: Final = self.specification_without(())
+        self._specified, self.opening = self._open_specification()
+        self.specification: Final = self.print_specification(())
 
     def list_assumed(self, from_model: Container[Term]) -> list[str]:
         """The names of the facts that every step cites, and of these assumptions from the TLC model."""
@@ -99,16 +108,18 @@ class ProofScope:
         facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
         facts += self._pragmas
 
-        hidden = set(self.definitions(families))
+        hidden = set(self.list_definitions(families))
         if plan.opaque:
             hidden.update(
-                self.called(s for s in self._system.definitions if s.arity and s.level is Level.CONSTANT)
+                self.name_symbols(
+                    s for s in self._system.definitions if s.arity and s.level is Level.CONSTANT
+                )
             )
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
         if plan.helpers in (Helpers.EQUATIONS, Helpers.SETS_HIDDEN):
             facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
-        symbols = self.called(_list_unexpanded(self._system, self.large_helpers, plan.helpers))
-        proof = ByProof(distinct(facts), distinct(name for name in expanded if name not in symbols))
+        symbols = self.name_symbols(_list_unexpanded(self._system, self.large_helpers, plan.helpers))
+        proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
     def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
@@ -118,10 +129,10 @@ class ProofScope:
             row.formula for row in self._graph.rows.values() if find_folds([row.formula], self._system)
         ]
         if not folding or all(OPERATORS not in plan.facts for plan in plans):
-            return ByProof(self._pragmas, distinct(definitions))
+            return ByProof(self._pragmas, deduplicate(definitions))
         assumed = self.list_assumed({formula for plan in plans for formula in plan.assumptions})
         return self._cite_operator_facts(
-            ByProof((*assumed, *self._pragmas), distinct(definitions)), folding, is_action=True
+            ByProof((*assumed, *self._pragmas), deduplicate(definitions)), folding, is_action=True
         )
 
     def find_families(self, terms: Iterable[Term]) -> list[Term]:
@@ -137,18 +148,20 @@ class ProofScope:
     def add_family_fact(self, preferred: str, fact: Term) -> str:
         """Add a theorem about a family of sets, and return its name."""
         assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, self.optional))
-        proof = ByProof(tuple(assumed), distinct((*self.definitions([fact]), *self._assumed_predicates)))
-        return self._add_theorem(preferred, self.block(fact), proof)
+        proof = ByProof(
+            tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
+        )
+        return self._add_theorem(preferred, self.print_block(fact), proof)
 
     def add_set_fact(self, fact: str) -> str:
         """Make a theorem of FiniteSetTheorems or one of our corollaries available, and return its name."""
-        if corollary := corollaries(self.taken).get(fact):
+        if corollary := write_corollaries(self.taken).get(fact):
             fact = self._add_theorem(fact, *corollary)
         self.outline.libraries[fact] = ("FiniteSetTheorems",)
         return fact
 
     def _add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
-        name = unused_name(preferred.replace("!", ""), self.taken)
+        name = pick_unused_name(preferred.replace("!", ""), self.taken)
         self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
         return name
 
@@ -165,12 +178,14 @@ class ProofScope:
             if _IDENTIFIER.match(hypothesis.name) and origin is None:
                 citable.append(hypothesis.name)
             elif isinstance(formula, Term) and formula not in self.optional:
-                name = unused_name(assumption_name(formula), self.taken)
+                name = pick_unused_name(name_assumption(formula), self.taken)
                 self.taken.add(name)
                 if origin is None:
-                    units[name] = unnamed_assumption(name, formula, self.block(formula), self._system.module)
+                    units[name] = write_unnamed_assumption(
+                        name, formula, self.print_block(formula), self._system.module
+                    )
                     continue
-                units[name] = added_assumption(name, self.block(formula), origin)
+                units[name] = write_added_assumption(name, self.print_block(formula), origin)
                 if origin != "--assume":
                     self.optional[formula] = name
         return [*citable, *units]
@@ -179,7 +194,7 @@ class ProofScope:
         for symbol, fact in self._outsiders.items():
             name = called(symbol, self._names)
             yield self._add_theorem(
-                f"{name}IsOutside", self.block(fact), ByProof(("NoSetContainsEverything",), (name,))
+                f"{name}IsOutside", self.print_block(fact), ByProof(("NoSetContainsEverything",), (name,))
             )
 
     def _find_outsiders(self) -> Iterator[tuple[Symbol, Term]]:
@@ -198,16 +213,16 @@ class ProofScope:
                 yield symbol, instantiate(body, (ref(symbol),))
 
     def _add_selections(self) -> list[str]:
-        general, own = selection_units(self._system, self._formulas, self.taken, self.line)
+        general, own = write_selection_units(self._system, self._formulas, self.taken, self.print_line)
         self._add_units((*general, *own), "Naturals", "Sequences")
         return [unit.name for unit in own]
 
     def _add_equation(self, helper: Symbol) -> str:
         name = called(helper, self._names)
-        theorem = unused_name(f"{name.replace('!', '')}Definition", self.taken)
+        theorem = pick_unused_name(f"{name.replace('!', '')}Definition", self.taken)
         if theorem not in self.outline.above:
-            equation = defining_equation(self._system.definitions[helper], self.taken)
-            self._add_theorem(theorem, self.block(equation), ByProof((), (name,)))
+            equation = state_defining_equation(self._system.definitions[helper], self.taken)
+            self._add_theorem(theorem, self.print_block(equation), ByProof((), (name,)))
         return theorem
 
     def _cite_operator_facts(self, proof: ByProof, terms: Sequence[Term], is_action: bool) -> ByProof:
@@ -219,93 +234,97 @@ class ProofScope:
         needed = {
             site.term.op for site, facts in by_site.items() if not facts and isinstance(site.term, Apply)
         }
-        folded = self.called(facts.folded for facts in found if facts.folded and facts.folded not in needed)
-        hidden = (*folded, *self.called(self._outsiders))
+        folded = self.name_symbols(
+            facts.folded for facts in found if facts.folded and facts.folded not in needed
+        )
+        hidden = (*folded, *self.name_symbols(self._outsiders))
         theorems = (facts.change if is_action else facts.value for facts in found)
         definitions = (*proof.definitions, *(name for facts in found for name in facts.definitions))
         return ByProof(
-            distinct((*proof.facts, *theorems)), distinct(n for n in definitions if n not in hidden)
+            deduplicate((*proof.facts, *theorems)), deduplicate(n for n in definitions if n not in hidden)
         )
 
     @cached_property
     def _symbols(self) -> list[Symbol]:
         return list(
-            dict.fromkeys(s for formula in self._formulas for s in _symbols_under(formula, self._system))
+            dict.fromkeys(s for formula in self._formulas for s in _list_symbols(formula, self._system))
         )
 
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:
         """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
-        stated = (s for row in self._graph.rows.values() for s in _symbols_under(row.formula, self._system))
+        stated = (s for row in self._graph.rows.values() for s in _list_symbols(row.formula, self._system))
         enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in stated) else ()
         composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in self._symbols) else ()
         return enabled + composed
 
     def _write_system(self) -> SystemText:
         system = self._system
-        subscript = self.line(system.subscript)
+        subscript = self.print_line(system.subscript)
         if not is_builtin(system.subscript, "<<>>") and any(children(system.subscript)):
-            subscript = self.operand(system.subscript)
+            subscript = self.print_operand(system.subscript)
         return SystemText(
-            init=self.operand(system.init),
-            next=self.operand(system.next),
-            step=f"[{self.line(system.next)}]_{subscript}",
+            init=self.print_operand(system.init),
+            next=self.print_operand(system.next),
+            step=f"[{self.print_line(system.next)}]_{subscript}",
             unchanged=f"UNCHANGED {subscript}",
-            actions=tuple(self.operand(action.closed) for action in system.actions),
-            above_actions=self.called(above_actions(system.next, system.actions, system.definitions)),
+            actions=tuple(self.print_operand(action.closed) for action in system.actions),
+            above_actions=self.name_symbols(above_actions(system.next, system.actions, system.definitions)),
         )
 
-    def _specification(self) -> tuple[Term, tuple[str, ...]]:
+    def _open_specification(self) -> tuple[Term, tuple[str, ...]]:
         system = self._system
         specification = system.specification
         fair = symbols_in(conjunction(system.fairness), system.definitions)
         used = symbols_in(specification, system.definitions)
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
-        if len(unfolded := self.called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
+        if len(unfolded := self.name_symbols(temporal)) < len(
+            temporal
+        ):  # LOCAL definitions cannot be unfolded
             specification, unfolded = system.formula, ()
         return specification, unfolded
 
-    def specification_without(self, names: Collection[str]) -> str:
+    def print_specification(self, names: Collection[str]) -> str:
         """The specification as the premise of an implication.  Its bound variables avoid these names."""
         formula = self._specified
         text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return text if named or is_builtin(formula, "/\\") else f"({text})"
 
-    def definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
+    def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
-        used = dict.fromkeys(s for term in terms for s in _symbols_under(term, self._system))
+        used = dict.fromkeys(s for term in terms for s in _list_symbols(term, self._system))
         own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
-        return self.called(s for s in own if s not in self._outsiders)
+        return self.name_symbols(s for s in own if s not in self._outsiders)
 
-    def called(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
+    def name_symbols(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
         return tuple(name for s in symbols if (name := called(s, self._names)))
 
-    def block(self, formula: Term) -> str:
+    def print_block(self, formula: Term) -> str:
         return show(formula, WIDTH - 4, names=self._names)
 
-    def line(self, formula: Term) -> str:
+    def print_line(self, formula: Term) -> str:
         return show(formula, ONE_LINE, names=self._names)
 
-    def operand(self, formula: Term) -> str:
+    def print_operand(self, formula: Term) -> str:
         """The formula in one line, in parentheses unless it applies a definition."""
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
-        return self.line(formula) if named else f"({self.line(formula)})"
+        return self.print_line(formula) if named else f"({self.print_line(formula)})"
 
 
-_list_unexpanded: Final = lru_cache(16)(unexpanded)
+_list_unexpanded: Final = lru_cache(16)(list_unexpanded)
 
 
 @lru_cache(512)  # each trial proof asks for the same actions and conjuncts
-def _symbols_under(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
+def _list_symbols(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
     return tuple(symbols_in(term, system.definitions))
 
 
-def _named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:
+def _list_named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:
     """The definitions without parameters that are conjuncts.  ``ASSUME P`` says nothing without ``DEF P``."""
     for formula in formulas:
         if isinstance(formula, Apply) and not formula.args and formula.op in system.own:
             yield formula.op
-            yield from _named_conjuncts([system.own[formula.op].body], system)
+            yield from _list_named_conjuncts([system.own[formula.op].body], system)
         elif is_builtin(formula, "/\\"):
-            yield from _named_conjuncts(formula.args, system)
+            yield from _list_named_conjuncts(formula.args, system)

@@ -13,7 +13,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import INIT, CellKey
 from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS, OTHER_FACTS
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
-from tlaverify.search.infer.problem.counting import counted_sets, counts_state
+from tlaverify.search.infer.problem.counting import counts_state, list_counted_sets
 from tlaverify.search.infer.problem.folds import FoldCall
 
 
@@ -32,7 +32,7 @@ class SizeFacts:
         }
         equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
         self._assumes_two: Final = any(Num(2) in t.args and mentions_sizes(t, system) for t in equations)
-        sizes = (formula for formula in system.assumed if any(counted_sets(formula, definitions)))
+        sizes = (formula for formula in system.assumed if any(list_counted_sets(formula, definitions)))
         self.matter: Final = any(
             mentions_sizes(t, system) for t in (system.init, system.next, *formulas.values(), *sizes)
         )

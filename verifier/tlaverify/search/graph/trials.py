@@ -130,7 +130,7 @@ def is_cut_short(result: Result) -> bool:
     return all(o is None or o.cause is not Cause.INCOMPLETE for o in outcomes)
 
 
-def reason_of(result: Result) -> str:
+def explain_failure(result: Result) -> str:
     """Why an obligation is not proved; never empty."""
     verdict = result.verdict
     return (verdict.reason if isinstance(verdict, Unknown | Error) else "") or word(verdict)

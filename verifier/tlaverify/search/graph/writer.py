@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellProof, distinct, join_steps
+from tlaverify.search.graph.cells import AND, INIT, NEXT, WHOLE, CellKey, CellProof, deduplicate, join_steps
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.outline import InductionLemmas, Outline
 
@@ -96,7 +96,7 @@ def _keep_used(
         kept.insert(0, replace(unit, proof=proof))
         used.update(list_words(kept[0]))
     libraries = (module for name, modules in outline.libraries.items() if name in used for module in modules)
-    return replace(_assemble(outline, kept), extends=distinct((*outline.extends, *libraries)))
+    return replace(_assemble(outline, kept), extends=deduplicate((*outline.extends, *libraries)))
 
 
 def write_context(graph: ProofGraph, outline: Outline) -> ProofModule:

@@ -20,8 +20,8 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.graph import Conjunct
-from tlaverify.search.infer.problem.fresh_names import unused_name
-from tlaverify.search.infer.problem.types import typing_of
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
+from tlaverify.search.infer.problem.types import extract_typing
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,10 +49,10 @@ def split_candidate(system: TransitionSystem, given: Sequence[tuple[str, Term]])
     for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
         if formula not in found:
             defined = splitter.name_of(formula) == owner and owner in system.module.scope.names
-            name = owner if defined else unused_name(re.sub(r"\W", "_", owner), taken)
+            name = owner if defined else pick_unused_name(re.sub(r"\W", "_", owner), taken)
             taken.add(name)
             found[formula] = Conjunct(name, formula, defined=defined)
-    types = tuple(c.name for c in found.values() if typing_of(system, c.formula, "") is not None)
+    types = tuple(c.name for c in found.values() if extract_typing(system, c.formula, "") is not None)
     whole = conjunction(list(dict.fromkeys(formula for _, formula in given)))
     return CandidateInvariant(whole, tuple(found.values()), tuple(splitter.opened), types)
 
@@ -77,7 +77,7 @@ class _Splitter:
         for number, part in enumerate(parts, 1):
             yield from self.name_parts(f"{name}_{number}", part)
 
-    def _body(self, term: Term) -> Term | None:
+    def _expand_call(self, term: Term) -> Term | None:
         """The expansion of a call, if a proof can name the definition."""
         if not isinstance(term, Apply) or (definition := self._system.own.get(term.op)) is None:
             return None
@@ -96,7 +96,7 @@ class _Splitter:
             bounds, body = open_bind(term)
             parts = self._expand_into_parts(body)
             return [bind(Binder.FORALL, bounds, part) for part in parts] if len(parts) > 1 else [term]
-        if (expansion := self._body(term)) is not None and len(
+        if (expansion := self._expand_call(term)) is not None and len(
             parts := self._expand_into_parts(expansion)
         ) > 1:
             assert isinstance(term, Apply)
@@ -106,6 +106,6 @@ class _Splitter:
 
     def _is_type_invariant(self, term: Term) -> bool:
         """Whether the term names a conjunction of unnamed formulas, most of which give types."""
-        parts = list(conjuncts(self._body(term) or builtin("TRUE")))
-        typed = sum(typing_of(self._system, part, "") is not None for part in parts)
+        parts = list(conjuncts(self._expand_call(term) or builtin("TRUE")))
+        typed = sum(extract_typing(self._system, part, "") is not None for part in parts)
         return 2 * typed > len(parts) and not any(map(self.name_of, parts))

@@ -39,7 +39,7 @@ from tlaverify.search.engine.checker import Checker
 from tlaverify.search.graph.cells import CellKey
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.nearby import NearbySearch
-from tlaverify.search.inductive.table import columns_of
+from tlaverify.search.inductive.table import list_columns
 from tlaverify.solvers.incremental import Open
 from tlaverify.solvers.minimal import minimal
 
@@ -91,7 +91,7 @@ class CounterexampleSearch:
     ) -> None:
         self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
         self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
-        self._columns: Final = columns_of(system)
+        self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
 
     def refine(
@@ -103,18 +103,18 @@ class CounterexampleSearch:
         """
         premises = tuple(premises)
         while (found := self._search(key, premises, scopes, given)) is not None:
-            whole = self.obligation(key, self._formulas)
+            whole = self.build_obligation(key, self._formulas)
             meaning = interpretation_of(found, whole)
             others = () if key.column == 0 else (name for name in self._formulas if name not in premises)
             false = next((name for name in others if truth(self._formulas[name], meaning) is not True), None)
             if false is None:
-                if key.column and (apart := [*self._separations(found)]):
+                if key.column and (apart := [*self._list_separations(found)]):
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, [*given, *apart]) or found
-                return Refinement(premises, self._refutation(key, whole, found))
+                return Refinement(premises, self._read_refutation(key, whole, found))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
         return Refinement(premises)
 
-    def _separations(self, found: Counterexample) -> Iterator[Term]:
+    def _list_separations(self, found: Counterexample) -> Iterator[Term]:
         """Formulas that keep model values such as None apart from the other constants, as the TLC model does.
 
         There are none if the counterexample already keeps them apart.
@@ -132,20 +132,22 @@ class CounterexampleSearch:
                 relation = "=" if isinstance(examples[other], Model) else "\\in"
                 yield builtin("~", builtin(relation, ref(one), ref(other)))
 
-    def fewest(self, key: CellKey, premises: Sequence[str], kept: Sequence[str]) -> tuple[str, ...]:
+    def minimise_premises(
+        self, key: CellKey, premises: Sequence[str], kept: Sequence[str]
+    ) -> tuple[str, ...]:
         """A minimal subset of the premises that includes ``kept`` and leaves no small counterexample."""
 
-        def enough(needed: list[str], untested: list[str]) -> list[str] | None:
+        def find_sufficient(needed: list[str], untested: list[str]) -> list[str] | None:
             fewer = [name for name in premises if name in (*kept, *needed, *untested)]
             return untested if self._search(key, fewer, Scopes.SMALLEST) is None else None
 
-        needed = minimal((name for name in premises if name not in kept), enough)
+        needed = minimal((name for name in premises if name not in kept), find_sufficient)
         return tuple(name for name in premises if name in (*kept, *needed))
 
     def _search(
         self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
     ) -> Counterexample | None:
-        obligation = self.obligation(key, premises, given)
+        obligation = self.build_obligation(key, premises, given)
 
         def search() -> Counterexample | None:
             self._on_search()
@@ -161,7 +163,9 @@ class CounterexampleSearch:
 
         return self._checker.search_unless_failed(scopes.value, obligation, search)
 
-    def obligation(self, key: CellKey, premises: Iterable[str], given: Sequence[Term] = ()) -> Obligation:
+    def build_obligation(
+        self, key: CellKey, premises: Iterable[str], given: Sequence[Term] = ()
+    ) -> Obligation:
         """The statement of a cell, with all assumptions and with all definitions expanded."""
         system, column, conjunct = self._system, self._columns[key.column], self._formulas[key.conjunct]
         assumed = [*given, *(self._formulas[name] for name in premises)]
@@ -171,7 +175,7 @@ class CounterexampleSearch:
             return initiation(system, conjunct)
         return stuttering_consecution(system, conjunct, assumed)
 
-    def _refutation(self, key: CellKey, obligation: Obligation, found: Counterexample) -> Refutation:
+    def _read_refutation(self, key: CellKey, obligation: Obligation, found: Counterexample) -> Refutation:
         """Read the counterexample. The action's parameters are its arguments there, not constants."""
         found, column = with_short_names(obligation, found), self._columns[key.column]
         system, names = self._system, NamesAt(self._system.module.scope)

@@ -16,16 +16,16 @@ _THEOREM: Final = re.compile(r"^THEOREM \w+ ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTE
 _INVARIANT: Final = re.compile(rf"{THEOREMS[0]}\d*")
 
 
-def lost_claim(earlier: str, new: InvarianceClaim) -> str:
+def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
     """A statement or a conjunct that only the earlier proof has; empty if the new proof may replace it.
 
     The new proof may replace it if their last theorems are the same, or if both are about the same
     specification and the new invariant has every conjunct of the earlier one.
     """
-    claim, new_claim = _last_theorem(earlier), " ".join(f"{new.specification} => []{new.goal}".split())
+    claim, new_claim = _read_last_theorem(earlier), " ".join(f"{new.specification} => []{new.goal}".split())
     if claim == new_claim:
         return ""
-    conjuncts = _conjuncts(earlier)
+    conjuncts = _read_conjuncts(earlier)
     kept = {name: " ".join(text.split()) or name for name, text in new.definitions.items()}
     if not conjuncts or claim.partition(" => []")[0] != " ".join(new.specification.split()):
         return claim or "something else"
@@ -34,11 +34,11 @@ def lost_claim(earlier: str, new: InvarianceClaim) -> str:
     return next(lost, "")
 
 
-def _last_theorem(text: str) -> str:
+def _read_last_theorem(text: str) -> str:
     return " ".join(["", *_THEOREM.findall(text)][-1].split())
 
 
-def _conjuncts(text: str) -> dict[str, str]:
+def _read_conjuncts(text: str) -> dict[str, str]:
     """For each conjunct of the inductive invariant, its formula if the text defines it, or else its name."""
     bodies = {name: " ".join(body.split()) for name, body in _DEFINITION.findall(text)}
     parts = (p.strip() for n, body in bodies.items() if _INVARIANT.fullmatch(n) for p in body.split("/\\"))

@@ -59,20 +59,20 @@ def check_in_model(
     if max_states is None and is_covered and not has_assertions(search.subject):
         paced = PacedExploration(exploration, MAX_STATES)
         paced.explore(MAX_STATES, _BRIEF_SECONDS)
-        max_states, notes = paced.limit, paced.notes()
+        max_states, notes = paced.limit, paced.list_notes()
     exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
     answers = [CheckAnswer(check, finding) for check, finding in exploration.problems().items()]
     answers += (CheckAnswer(c, exploration.finding(c), proof=proofs.get(c)) for c in checks)
     outcome = ModelOutcome(replaced=replaced, warnings=(*exploration.warnings, *notes))
     if violated := tuple(answer for answer in answers if answer.status is Status.VIOLATED):
         return replace(outcome, violated=violated)
-    if failures := [why for answer in answers if (why := _failure(answer))]:
+    if failures := [why for answer in answers if (why := _describe_failure(answer))]:
         return replace(outcome, failure=failures[0])
     covered = all(answer.decision.covered for answer in answers)
     return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
 
 
-def _failure(answer: CheckAnswer) -> str:
+def _describe_failure(answer: CheckAnswer) -> str:
     """Why the model does not pass the check; empty if it does, or if an unproved candidate is true so far."""
     finding = answer.finding
     if answer.decision.passed:

@@ -49,8 +49,8 @@ class NearbySearch:
         """A counterexample to ``step``, the claim that the action preserves the target."""
         if (splicer := self._splicer) is None:
             return None
-        splicer.splice(invariant, splicer.causes(target, [action]), 2 * TRIES)
-        for spliced in splicer.counterexamples(target, splicer.satisfying(invariant), action)[:1]:
+        splicer.splice(invariant, splicer.find_causes(target, [action]), 2 * TRIES)
+        for spliced in splicer.find_counterexamples(target, splicer.select_satisfying(invariant), action)[:1]:
             with suppress(*FAILURES):
                 return self._confirm(step, spliced, target, action)
         return None

@@ -19,7 +19,7 @@ from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan
 from tlaverify.search.graph.open_steps import MAX_OPEN_STEPS
 from tlaverify.search.graph.prover import CellProver
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Scopes
-from tlaverify.search.infer.problem.counting import without_counting
+from tlaverify.search.infer.problem.counting import eliminate_counting
 
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
@@ -124,7 +124,7 @@ class PremiseSearch:
         """This takes less time than the circuits that select premises."""
         # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
         rows, definitions = self._graph.rows, self._graph.system.definitions
-        counting = {name for name, row in rows.items() if without_counting(row.formula, definitions)}
+        counting = {name for name, row in rows.items() if eliminate_counting(row.formula, definitions)}
         first = [key for key in self._list_open() if key.conjunct not in counting]
         self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in first})
         # Only finished rows imply others, so that no two rows rest on each other.
@@ -148,7 +148,7 @@ class PremiseSearch:
         """Look for an ill-typed counterexample, and then for a quick proof from the missing types."""
         premises = self._graph.plans[key].premises
         self._refute(key, premises, Scopes.SMALLEST)
-        typed = self._search.obligation(key, premises, self._types())
+        typed = self._search.build_obligation(key, premises, self._types())
         if key not in self.refuted and self._prover.trials.check([typed], FIRST_PASSES)[0].proved:
             self.lack_types.add(key)
 
@@ -181,4 +181,4 @@ class PremiseSearch:
 
     def _suggest_fewest(self, key: CellKey) -> CellPlan:
         premises = self._graph.plans[key].premises
-        return self._suggest(key, self._search.fewest(key, premises, self._list_premises(key, ())))
+        return self._suggest(key, self._search.minimise_premises(key, premises, self._list_premises(key, ())))

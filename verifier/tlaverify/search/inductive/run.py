@@ -33,14 +33,14 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.ask import InvariantSearch
-from tlaverify.search.answers.subject import Question, Subject, read_subject, state_predicates
+from tlaverify.search.answers.subject import Question, Subject, list_state_predicates, read_subject
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.effort import ALL_PASSES
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import CellKey, CellPlan
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.prover import UNREADABLE, CellProver
-from tlaverify.search.graph.trials import list_obligations, reason_of
+from tlaverify.search.graph.trials import explain_failure, list_obligations
 from tlaverify.search.inductive.conjuncts import split_candidate
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch
 from tlaverify.search.inductive.in_model import check_in_model
@@ -57,13 +57,13 @@ from tlaverify.search.inductive.table import (
     InvarianceClaim,
     LiveCells,
     ModelOutcome,
-    columns_of,
+    list_columns,
 )
-from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
+from tlaverify.search.infer.grammar.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.search.infer.premises.consistency import require_consistent
-from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.premises.missing_assumptions import guess_assumptions
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, find_typing, typing_of
+from tlaverify.search.infer.problem.types import Typing, extract_typing, find_typing
 from tlaverify.search.infer.question import choose_typing
 from tlaverify.search.infer.samples.sample import Sample
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -114,12 +114,12 @@ def check_candidate(
     KeyboardInterrupt if the input has not been read yet.
     """
     try:
-        return _Run(question, prover, options, workspace).table()
+        return _Run(question, prover, options, workspace).build_table()
     except DiagnosticError as error:
-        raise DiagnosticError([_with_own_flags(d) for d in error.diagnostics]) from None
+        raise DiagnosticError([_rename_flags(d) for d in error.diagnostics]) from None
 
 
-def _with_own_flags(diagnostic: Diagnostic) -> Diagnostic:
+def _rename_flags(diagnostic: Diagnostic) -> Diagnostic:
     """Rename the flags of ``verify infer``, whose code reads the question."""
     hints = tuple(hint.replace("--property", "--invariant") for hint in diagnostic.hints)
     return replace(diagnostic, message=re.sub("^--hint +", "--lemma ", diagnostic.message), hints=hints)
@@ -142,7 +142,7 @@ def _require_new_module(file: Path | None, subject: Subject) -> None:
     raise DiagnosticError([Diagnostic("usage", message, hints=("name another file",))])
 
 
-def _left_out(question: Question, subject: Subject) -> Iterator[tuple[str, str]]:
+def _list_left_out(question: Question, subject: Subject) -> Iterator[tuple[str, str]]:
     """If the user names no invariant, the other properties and open theorems, each with the reason."""
     if not question.properties:
         others = (c for c in subject.checks if c.kind is not CheckKind.INVARIANT and c.formula is not None)
@@ -150,14 +150,14 @@ def _left_out(question: Question, subject: Subject) -> Iterator[tuple[str, str]]
         yield from ((c.name, why) for c, why in subject.skipped if c.formula is not None)
 
 
-def _invariants(question: Question, subject: Subject) -> list[tuple[str, Term]]:
+def _list_invariants(question: Question, subject: Subject) -> list[tuple[str, Term]]:
     """The state predicates among the subject's checks. Raises DiagnosticError if there are none."""
     module = subject.program.main
     found = [(c.name, c.formula) for c in subject.checks if c.kind is CheckKind.INVARIANT and c.formula]
     others = [c.name for c in subject.checks if c.kind is not CheckKind.INVARIANT and question.properties]
     if others or not (found or question.lemmas):
         message = f"{others[0]} is not a state predicate" if others else "no invariant is named"
-        hint = f"name a state predicate with --invariant: {', '.join(state_predicates(module)) or 'Inv'}"
+        hint = f"name a state predicate with --invariant: {', '.join(list_state_predicates(module)) or 'Inv'}"
         raise error_at("usage", message, module.source.place(module.node.span), hints=(hint,))
     return found
 
@@ -177,7 +177,7 @@ class _Run:
     ) -> None:
         self._question, self._prover, self._options = question, prover, options
         self._subject = subject = read_subject(question, workspace, options.roots)
-        self._invariants = _invariants(question, subject)
+        self._invariants = _list_invariants(question, subject)
         _require_new_module(options.proof_file, subject)
         split = enumerate(map(split_lemma, question.lemmas), 1)
         lemmas = [(name or f"Lemma{number}", formula) for number, (name, formula) in split]
@@ -190,14 +190,14 @@ class _Run:
             proof_file=options.proof_file,
             status=options.status,
         )
-        self._system, additions = self._search.assuming()
+        self._system, additions = self._search.assume_model()
         require_new_names(question.lemmas, self._system.module, workspace)
         self._given = [*self._invariants, *zip((name for name, _ in lemmas), additions.hints, strict=True)]
         _require_predicates(question, self._system, additions.hints)
         self._candidate = candidate = split_candidate(self._system, self._given)
-        typing = typing_of(self._system, candidate.formula, "") or _NO_TYPES
+        typing = extract_typing(self._system, candidate.formula, "") or _NO_TYPES
         self._problem = Problem(self._system, candidate.formula, "", typing, additions)
-        self._columns = columns_of(self._system)
+        self._columns = list_columns(self._system)
         self._checker = Checker(prover, options.cache.outcomes if options.cache else None, self._on_result)
         self._disagreements: list[Result] = []
         """The results for which ``--recheck`` has contradicted the cache."""
@@ -224,7 +224,7 @@ class _Run:
             lambda: [self._types.formula] if self._types else [],
         )
 
-    def table(self) -> InductionTable:
+    def build_table(self) -> InductionTable:
         proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
         cache, file = self._options.cache, self._question.file
         in_model, assumed, states = ModelOutcome(), None, self._options.max_states
@@ -232,7 +232,7 @@ class _Run:
             unmet = self._search_unless_failed(
                 "contradiction", lambda: require_consistent(self._problem, self._prover)
             )
-            self._cell_prover.prove_conjectures(self._builder, self._conjectures())
+            self._cell_prover.prove_conjectures(self._builder, self._list_conjectures())
             self._premises.decide_cells(load_plans(cache.modules, file, self._problem) if cache else {})
             if self._graph.list_open_cells():
                 self._explore()
@@ -252,8 +252,8 @@ class _Run:
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         if cache is not None:
             save_plans(cache.modules, file, self._problem, self._graph)
-        assumptions = self._problem.assumptions(self._list_unused_assumptions())
-        unsaid = () if proof or interrupted else likely_assumptions(self._problem)
+        assumptions = self._problem.list_assumptions(self._list_unused_assumptions())
+        unsaid = () if proof or interrupted else guess_assumptions(self._problem)
         scope, definitions = self._builder.scope, {name: r.definition for name, r in self._graph.rows.items()}
         return InductionTable(
             self._question,
@@ -261,11 +261,13 @@ class _Run:
             title=" /\\ ".join(name for name, _ in self._given),
             invariants=tuple(name for name, _ in self._invariants),
             columns=self._columns,
-            rows=tuple(self._rows()),
-            claim=InvarianceClaim(scope.specification, scope.operand(self._candidate.formula), definitions),
+            rows=tuple(self._list_rows()),
+            claim=InvarianceClaim(
+                scope.specification, scope.print_operand(self._candidate.formula), definitions
+            ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             untyped=tuple(v.name for v in self._untyped),
-            types=() if proof or interrupted else self._flag_for_types(),
+            types=() if proof or interrupted else self._suggest_flag_for_types(),
             unsaid=tuple(map(self._show, unsaid)),
             proof=None if in_model.violated else proof,
             objection=objection,
@@ -274,7 +276,7 @@ class _Run:
             interrupted=interrupted,
             asked=self._asked,
             in_model=in_model,
-            left_out=tuple(_left_out(self._question, self._subject)),
+            left_out=tuple(_list_left_out(self._question, self._subject)),
         )
 
     def _on_result(self, result: Result) -> None:
@@ -315,19 +317,19 @@ class _Run:
                 return found if any(v in found.types for v in self._untyped) else None
         return None
 
-    def _flag_for_types(self) -> tuple[str, ...]:
+    def _suggest_flag_for_types(self) -> tuple[str, ...]:
         if self._types is None:
             return ()
         if self._types.name:
             return "--invariant", self._types.name
-        return "--lemma", f"Types == {self._show(self._types.only(self._untyped).formula)}"
+        return "--lemma", f"Types == {self._show(self._types.restrict(self._untyped).formula)}"
 
-    def _conjectures(self) -> dict[Term, dict[str, Term]]:
+    def _list_conjectures(self) -> dict[Term, dict[str, Term]]:
         """The facts about quorums that hold in small instances. They mention no variable."""
         with suppress(NotExplored):
             instances = (small_instances(self._system, size)[0] for size in (3, 2))
             samples = [Sample(instance, [()], False, StateBounds((0,), 0)) for instance in instances]
-            return facts_of_operators(samples, self._problem.typing.types) | facts_of_families(
+            return guess_family_operator_facts(samples, self._problem.typing.types) | guess_family_facts(
                 samples, [self._candidate.formula]
             )
         return {}
@@ -339,7 +341,7 @@ class _Run:
         return self._checker.search_unless_failed(name, key, search)
 
     def _explore(self) -> None:
-        inductive = self._graph.inductive_subset()  # only the others can be false in a reachable state
+        inductive = self._graph.find_inductive_subset()  # only the others can be false in a reachable state
         checks = [
             Check(CheckKind.INVARIANT, c.name, c.formula)
             for c in self._candidate.conjuncts
@@ -356,20 +358,22 @@ class _Run:
     def _certify(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
         """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
         builder, candidate = self._builder, self._candidate
-        goal = builder.scope.operand(candidate.formula)
+        goal = builder.scope.print_operand(candidate.formula)
         parts = (conjunct.name for conjunct in candidate.conjuncts if not conjunct.defined)
-        by_parts = ByProof((), (builder.whole, *builder.scope.called(candidate.opened), *parts))
+        by_parts = ByProof((), (builder.whole, *builder.scope.name_symbols(candidate.opened), *parts))
         builder.conclude(goal, DraftStep("1", f"{builder.whole} <=> {goal}", by_parts))
         text = builder.write_module().text()
         snapshot = self._trials.read(text)
         results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
-        assumed = tuple(formula for _, formula in self._problem.assumptions(self._list_unused_assumptions()))
+        assumed = tuple(
+            formula for _, formula in self._problem.list_assumptions(self._list_unused_assumptions())
+        )
         claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
-            *(f"{r.step} is not proved: {reason_of(r)}" for r in results if not r.proved),
-            self._search.objection(claim, assumed, snapshot, results) or "",
+            *(f"{r.step} is not proved: {explain_failure(r)}" for r in results if not r.proved),
+            self._search.find_objection(claim, assumed, snapshot, results) or "",
         )
         return (
             None if objections[0] else text,
@@ -378,16 +382,16 @@ class _Run:
             assumed,
         )
 
-    def _rows(self) -> Iterator[ConjunctRow]:
+    def _list_rows(self) -> Iterator[ConjunctRow]:
         for conjunct in self._candidate.conjuncts:
-            cells = (self._cell(CellKey(conjunct.name, i)) for i in range(len(self._columns)))
+            cells = (self._build_cell(CellKey(conjunct.name, i)) for i in range(len(self._columns)))
             body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula
             formula = self._show(body, _FORMULA_WIDTH)
             yield ConjunctRow(
                 conjunct.name, formula, conjunct.defined, tuple(cells), self._violated.get(conjunct.name)
             )
 
-    def _cell(self, key: CellKey) -> Cell:
+    def _build_cell(self, key: CellKey) -> Cell:
         graph, status = self._graph, self._find_status(key) or CellStatus.UNKNOWN
         plan = graph.find_proved_plan(key)
         premises = plan.premises if plan and not plan.implied else tuple(graph.rows)

@@ -12,15 +12,15 @@ from tlaverify.search.engine.effort import Effort
 from tlaverify.search.graph.cells import NEXT, WHOLE, CellKey, CellPlan
 from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.graph.graph import ProofGraph
-from tlaverify.search.inductive.table import columns_of
+from tlaverify.search.inductive.table import list_columns
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 
 
 def load_plans(cache: ModuleCache, specification: Path, problem: Problem) -> dict[CellKey, CellPlan]:
     """The last plans of the cells. Their premises need not be conjuncts any more."""
-    _, lines = cache.advice(_key(specification)) or ("", [])
-    columns, found = [column.name for column in columns_of(problem.system)], {}
+    _, lines = cache.advice(_make_key(specification)) or ("", [])
+    columns, found = [column.name for column in list_columns(problem.system)], {}
     for line in lines:
         with suppress(ValueError, TypeError, LookupError):
             entry = json.loads(line)
@@ -43,7 +43,7 @@ def _read_effort(portfolio: str, factor: float, encodings: Sequence[str] | None)
 
 def save_plans(cache: ModuleCache, specification: Path, problem: Problem, graph: ProofGraph) -> None:
     """Store the plans of the cells that were attempted one by one."""
-    columns, lines = columns_of(problem.system), []
+    columns, lines = list_columns(problem.system), []
     for key, plan in graph.plans.items():
         was_attempted = key in graph.proved or (key in graph.failures and not graph.find_proved_plan(key))
         if key.conjunct == WHOLE or key.column == NEXT or not was_attempted:
@@ -61,8 +61,8 @@ def save_plans(cache: ModuleCache, specification: Path, problem: Problem, graph:
             "effort": plan.effort and (plan.effort.portfolio, plan.effort.factor, plan.effort.encodings),
         }
         lines.append(json.dumps(entry))
-    cache.keep_advice(_key(specification), "", lines)
+    cache.keep_advice(_make_key(specification), "", lines)
 
 
-def _key(specification: Path) -> tuple[str, str]:
+def _make_key(specification: Path) -> tuple[str, str]:
     return "inductive", os.path.realpath(specification)

@@ -167,7 +167,7 @@ class InductionTable:
     def replaced(self) -> tuple[str, ...]:
         return self.in_model.replaced
 
-    def cells(self, status: CellStatus) -> Iterator[Cell]:
+    def select_cells(self, status: CellStatus) -> Iterator[Cell]:
         """The cells with this status, row by row."""
         return (cell for row in self.rows for cell in row.cells if cell.status is status)
 
@@ -181,11 +181,11 @@ class InductionTable:
             return Inductiveness.MODEL_NOT_CHECKED
         if self.proof is not None:
             return Inductiveness.VACUOUS if self.vacuous else Inductiveness.INDUCTIVE
-        refuted = any(self.cells(CellStatus.COUNTEREXAMPLE))
+        refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
         return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
 
 
-def columns_of(system: TransitionSystem) -> tuple[Column, ...]:
+def list_columns(system: TransitionSystem) -> tuple[Column, ...]:
     """Init, the actions and the stuttering step. Actions with the same name are numbered."""
     total = Counter(["Init", "stuttering", *(action.name for action in system.actions)])
     seen: Counter[str] = Counter()

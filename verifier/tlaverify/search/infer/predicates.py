@@ -13,50 +13,50 @@ from tlaverify.kernel.term import Kind, Term, conjunction, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, has_cti
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.learn.written import true_definitions
+from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, choose_typing, problem_of
+from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_problem
 from tlaverify.search.infer.samples.instances import Violated
 
 _MAX_WORK_SHARE: Final = 0.2
 """Share of the work that ``verify infer`` would do."""
 
 
-def types_of(system: TransitionSystem) -> tuple[Term, ...]:
+def infer_types(system: TransitionSystem) -> tuple[Term, ...]:
     r"""``x \in S`` for each variable; with intervals also ``x \in Int``.  Empty if no types are found."""
     try:
         typing = choose_typing(system)
     except DiagnosticError:
         return ()
-    wider = typing.wider(system.definitions)
+    wider = typing.widen(system.definitions)
     return tuple(dict.fromkeys((*conjuncts(typing.formula), *conjuncts(wider.formula))))
 
 
-def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:
+def infer_lemmas(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:
     """Yield lemmas that make ``always`` inductive in small instances. It may contain actions."""
     try:
-        problem = _problem(system, always)
+        problem = _make_problem(system, always)
         found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _MAX_WORK_SHARE).run()
     except (DiagnosticError, Violated):
         return
     if isinstance(found, LemmaProposal):
-        yield from (statement(lemma, system.module.scope.names) for lemma in found.lemmas)
+        yield from (state_lemma(lemma, system.module.scope.names) for lemma in found.lemmas)
 
 
-def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[Term, ...]:
-    """Like ``lemmas_for``, with predicates that the module defines; the type invariant is the first."""
+def select_definitions(system: TransitionSystem, always: Sequence[Term]) -> tuple[Term, ...]:
+    """Like ``infer_lemmas``, with predicates that the module defines; the type invariant is the first."""
     try:
-        if (problem := _problem(system, always)) is None:
+        if (problem := _make_problem(system, always)) is None:
             return ()
         strategy = STRATEGIES["own-predicates"]
         space = SynthesisSpace(problem, strategy)
         defined, synthesis = (
-            true_definitions(space.instances(problem)),
+            list_true_definitions(space.get_instances(problem)),
             Synthesis(problem, strategy, space=space),
         )
         inductive = {_extract_formula(x): x for x in synthesis.state.lemmas}
@@ -81,11 +81,11 @@ def _extract_formula(written: Lemma) -> Term:
     return written.literals[0].atom.term
 
 
-def _problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None:
+def _make_problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None:
     """Returns None if a formula mentions a symbol declared in a proof. Raises DiagnosticError."""
     mentioned = {s for s in symbols_in(conjunction(always)) if s.kind not in (Kind.BOUND, Kind.BUILTIN)}
     if mentioned - {*system.constants, *system.variables, *system.definitions}:
         return None
     actions = [a for a in always if mentions_next(a, system.definitions)]
     goal = SafetyGoal(conjunction([p for p in always if p not in actions]), "")
-    return replace(problem_of(system, goal, choose_typing(system)), steps=tuple(actions))
+    return replace(make_problem(system, goal, choose_typing(system)), steps=tuple(actions))

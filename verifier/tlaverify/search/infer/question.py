@@ -13,8 +13,8 @@ from tlaverify.search.infer.cti.refusal import NotSearched
 from tlaverify.search.infer.premises.assumptions import require_instance
 from tlaverify.search.infer.premises.types_from_states import mentions_strings, read_typing
 from tlaverify.search.infer.problem.additions import Additions
-from tlaverify.search.infer.problem.counting import without_counting
-from tlaverify.search.infer.problem.frozen import frozen_facts
+from tlaverify.search.infer.problem.counting import eliminate_counting
+from tlaverify.search.infer.problem.frozen import list_frozen_facts
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, find_typing
 
@@ -32,10 +32,10 @@ class SafetyGoal:
     conjectures: tuple[Term, ...] = ()
 
 
-def problem_of(
+def make_problem(
     system: TransitionSystem, goal: SafetyGoal, typing: Typing, additions: Additions | None = None
 ) -> Problem:
-    plain = without_counting(goal.term, system.definitions)
+    plain = eliminate_counting(goal.term, system.definitions)
     additions = additions or Additions(system.module.name)
     problem = Problem(
         system,
@@ -75,10 +75,10 @@ def choose_typing(
         if name or not partial:
             raise error
         found = replace(found or Typing({}, builtin("TRUE")), missing=error)
-    return found.with_frozen(frozen_facts(system))
+    return found.with_frozen(list_frozen_facts(system))
 
 
-def goal_of(module: ModuleInfo, formula: Term) -> SafetyGoal:
+def make_goal(module: ModuleInfo, formula: Term) -> SafetyGoal:
     """Make the goal for a state predicate. A LOCAL definition gives no name, as a proof cannot use it."""
     entry = module.exports.get(formula.op.name) if isinstance(formula, Apply) else None
     named = isinstance(entry, Defined) and ref(entry.definition.symbol) == formula

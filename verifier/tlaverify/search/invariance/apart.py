@@ -40,7 +40,7 @@ class Apart:
     values: Mapping[Symbol, Value]
     complete: bool
 
-    def words(self) -> str:
+    def describe(self) -> str:
         """Say in one sentence which kind of predicate is missing."""
         names = [v.name for v in self.values]
         if not names:
@@ -55,7 +55,9 @@ class Apart:
         return f"{said} ({kind})" if kind else said
 
 
-def apart(state: Mapping[Symbol, Value], known: Iterable[Mapping[Symbol, Value]], complete: bool) -> Apart:
+def tell_apart(
+    state: Mapping[Symbol, Value], known: Iterable[Mapping[Symbol, Value]], complete: bool
+) -> Apart:
     """The values that distinguish ``state`` from the states ``known``."""
     rows = [tuple(row[v] for v in state) for row in known]
     own = tuple(explicit(value) for value in state.values())
@@ -67,7 +69,7 @@ def apart(state: Mapping[Symbol, Value], known: Iterable[Mapping[Symbol, Value]]
     return Apart({} if own in rows else dict(state), complete)
 
 
-def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apart | None:
+def tell_apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apart | None:
     """Distinguish the state of a counterexample to induction from the reachable states.
 
     Constants that are numbers count as variables of the state, because the missing predicate may mention
@@ -90,4 +92,4 @@ def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apa
             rows += (own | dict(zip(system.variables, row, strict=True)) for row in reached.states)
     except NotExplored:
         return None
-    return apart(state | {c: given[c] for c in numbers}, rows, complete)
+    return tell_apart(state | {c: given[c] for c in numbers}, rows, complete)

@@ -64,7 +64,7 @@ class Checked:
         stated = {unit.name for unit in self.source.units}
         return frozenset(formula for formula, name in self.proof.scope.optional.items() if name not in stated)
 
-    def statement(self, result: Result) -> str:
+    def find_statement(self, result: Result) -> str:
         """The statement of the result's step, as the proof writes it; empty for a QED step."""
         steps = (
             pair
@@ -88,7 +88,7 @@ def check_module(
     found: dict[int, Result] = {}
     interrupted = False
     try:
-        for index, result in trials.checker.results(obligations, trials.choose_options(effort)):
+        for index, result in trials.checker.stream_results(obligations, trials.choose_options(effort)):
             trials.status(f"obligations checked: {len(found) + 1}")
             found[index] = result
     except KeyboardInterrupt:

@@ -31,7 +31,7 @@ _MAX_STATES: Final = 64
 """The largest number of states.  Each of them takes about half a second."""
 
 
-def few_states(problem: Problem) -> dict[Term, Term]:
+def enumerate_states(problem: Problem) -> dict[Term, Term]:
     """Map the formula of each reachable state to the disjunction of its successors.
 
     Empty if there are too many, if one violates the goal, or if they may depend on constants: an assumption
@@ -51,18 +51,18 @@ def few_states(problem: Problem) -> dict[Term, Term]:
             return {}
         if search_instance(problem.goal, instance, _MAX_STATES + 1).trace is not None:
             return {}  # the prover would spend its whole budget on a false step
-        formulas = {s: _formula(system.variables, s) for s in reached.states}
+        formulas = {s: _describe_state(system.variables, s) for s in reached.states}
         after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}
         return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
     except NotExplored:
         return {}
 
 
-def _formula(variables: Sequence[Symbol], state: State) -> Term:
-    return conjunction([builtin("=", ref(v), _term(x)) for v, x in zip(variables, state, strict=True)])
+def _describe_state(variables: Sequence[Symbol], state: State) -> Term:
+    return conjunction([builtin("=", ref(v), _quote_value(x)) for v, x in zip(variables, state, strict=True)])
 
 
-def _term(value: Value) -> Term:
+def _quote_value(value: Value) -> Term:
     """Convert a value to a term. Raises NotExplored if the value depends on the instance."""
     match value:
         case int():
@@ -72,19 +72,19 @@ def _term(value: Value) -> Term:
         case Boolean():
             return builtin("TRUE" if value.value else "FALSE")
         case tuple():
-            return builtin("<<>>", *map(_term, value))
+            return builtin("<<>>", *map(_quote_value, value))
         case frozenset():
-            return builtin("{}", *map(_term, ORDER.sorted(value)))
+            return builtin("{}", *map(_quote_value, ORDER.sorted(value)))
         case Function():
-            return _function(value)
+            return _quote_function(value)
     raise NotExplored("a value depends on the instance", None)
 
 
-def _function(value: Function) -> Term:
+def _quote_function(value: Function) -> Term:
     keys = list(ORDER.sorted(frozenset(value)))
     if all(isinstance(k, str) for k in keys):
-        return builtin("REC", *(part for k in keys for part in (Str(str(k)), _term(value[k]))))
+        return builtin("REC", *(part for k in keys for part in (Str(str(k)), _quote_value(value[k]))))
     argument = fresh("a")
-    tests = ((builtin("=", ref(argument), _term(k)), _term(value[k])) for k in keys)
-    bounds = (Bound(argument, builtin("{}", *map(_term, keys))),)
+    tests = ((builtin("=", ref(argument), _quote_value(k)), _quote_value(value[k])) for k in keys)
+    bounds = (Bound(argument, builtin("{}", *map(_quote_value, keys))),)
     return bind(Binder.FUNCTION, bounds, builtin("CASE", *(part for case in tests for part in case)))

@@ -10,10 +10,10 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import Trace, breaking_step
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI
-from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.invariance.apart import Apart, apart
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.invariance.apart import Apart, tell_apart
 
 _MAX_STATES: Final = 5_000
 """These states only improve a hint, so the exploration stays short."""
@@ -37,20 +37,20 @@ class OpenStep:
     def drop_idle_variables(self) -> Trace:
         """The step with only the variables that decide whether the action preserves the formula."""
         system = self.way.instance.system
-        dependencies, own = dependencies_of(system), variables_in(self.way.goal, system.definitions)
+        dependencies, own = get_dependencies(system), variables_in(self.way.goal, system.definitions)
         guards = [
             dependencies.guards[action.closed] for action in system.actions if action.name == self.action
         ]
         if not guards:
             return self.way
-        kept = set(own).union(*map(dependencies.sources, own), *guards, self.apart.values)
+        kept = set(own).union(*map(dependencies.find_sources, own), *guards, self.apart.values)
         states = ({v: value for v, value in state.items() if v in kept} for state in self.way.states)
         return replace(self.way, states=tuple(states))
 
 
 def open_step(cti: CTI, lemmas: Mapping[Lemma, str], goal: Term) -> OpenStep | None:
     """Replay the CTI with the evaluator. Returns None if a lemma excludes it. ``lemmas`` has their names."""
-    if cti.excluded_by(lemmas):
+    if cti.list_violated(lemmas):
         return None
     instance, own = cti.oracle.sample.instance, cti.target
     names = dict[Lemma | None, str]([(None, ""), *lemmas.items()])
@@ -61,12 +61,12 @@ def open_step(cti: CTI, lemmas: Mapping[Lemma, str], goal: Term) -> OpenStep | N
     known = (dict(zip(variables, row, strict=True)) for row in rows)
     state = dict(zip(variables, cti.before, strict=True))
     for target, name in names.items():
-        if way := breaking_step(goal if target is None else statement(target), instance, cti.before):
+        if way := breaking_step(goal if target is None else state_lemma(target), instance, cti.before):
             return OpenStep(
-                way, name, way.actions[0].name, apart(state, known, reached.complete and not reached.cut)
+                way, name, way.actions[0].name, tell_apart(state, known, reached.complete and not reached.cut)
             )
-    formula = goal if own is None else statement(own)
+    formula = goal if own is None else state_lemma(own)
     if own not in names or not (action := cti.oracle.find_breaking_action(cti, formula)):
         return None
     way = Trace(instance, formula, (state,), ())
-    return OpenStep(way, names[own], action, apart(state, known, reached.complete and not reached.cut))
+    return OpenStep(way, names[own], action, tell_apart(state, known, reached.complete and not reached.cut))

@@ -12,7 +12,7 @@ from tlaverify.models.traces.trace import Trace
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.graph import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.sentence import sentence
+from tlaverify.search.infer.clauses.sentence import write_sentence
 from tlaverify.search.infer.learn.reasons import TYPES, Reason
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.apart import Apart
@@ -87,14 +87,14 @@ class Synthesised:
         for lemma, conjunct in self.lemmas.items():
             needs = tuple((names[r.target], r.action) for r in self.reasons if r.lemma == lemma)
             described = describe_lemma(conjunct, self.checked.proof.problem)
-            found.append(replace(described, needs=needs, sentence=sentence(lemma)))
+            found.append(replace(described, needs=needs, sentence=write_sentence(lemma)))
         return tuple(found)
 
     def list_assumptions(self, problem: Problem) -> tuple[tuple[str, Term], ...]:
         """What the proof assumes, as in ``Problem.assumptions``."""
         if self.written is not None:
             return self.written.assumptions
-        return tuple(problem.assumptions(self.unused_assumptions))
+        return tuple(problem.list_assumptions(self.unused_assumptions))
 
     @property
     def unused_assumptions(self) -> frozenset[Term]:

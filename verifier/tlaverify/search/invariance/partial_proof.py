@@ -12,7 +12,7 @@ from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 
 
-def partial_proof(outcome: Inference) -> str | None:
+def write_partial_proof(outcome: Inference) -> str | None:
     """The text of the module with the lemmas found so far; None if the search has proposed none.
 
     An unproved step gets a step for each action. The steps that stay unproved are OMITTED.

@@ -14,7 +14,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.builder import CellBuilder
-from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, distinct
+from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.search.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.graph.outline import THEOREMS
@@ -22,14 +22,14 @@ from tlaverify.search.graph.prover import CellProver
 from tlaverify.search.graph.scope import AT_MOST_ONE
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.simplify import simplified
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.simplify import simplify_lemma
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.written import lemma_of
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.learn.written import make_lemma
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.infer.question import goal_of
+from tlaverify.search.infer.question import make_goal
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
@@ -70,11 +70,13 @@ class InvariantProof(CellBuilder):
         if not self.restated:
             return ByProof((), (self.whole,))
         if not stated.defined and stated.name not in self.graph.rows:
-            self.outline.above[stated.name] = ModuleUnit("", stated.name, self.scope.block(stated.formula))
-        used = self.scope.definitions([self.target.formula, stated.formula])
+            self.outline.above[stated.name] = ModuleUnit(
+                "", stated.name, self.scope.print_block(stated.formula)
+            )
+        used = self.scope.list_definitions([self.target.formula, stated.formula])
         return ByProof(
             (self.scope.add_set_fact(AT_MOST_ONE),),
-            distinct((self.whole, self.target.name, stated.name, *used)),
+            deduplicate((self.whole, self.target.name, stated.name, *used)),
         )
 
     def suggest_plans(self, proposal: LemmaProposal, implied: bool) -> None:
@@ -94,7 +96,7 @@ class InvariantProof(CellBuilder):
                 self._suggest_consecution(key, proposal, implied)
         for key in (CellKey(name, INIT) for name in new):
             if not self.is_step_goal(key):
-                plans[key] = self._with_facts(key, CellPlan(), proposal)
+                plans[key] = self._add_facts(key, CellPlan(), proposal)
 
     def _suggest_consecution(self, key: CellKey, proposal: LemmaProposal, implied: bool) -> None:
         types, target = self.types.name, self.target.name
@@ -107,11 +109,11 @@ class InvariantProof(CellBuilder):
             needs = []
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
-        premises = distinct((types, *needs, own))
+        premises = deduplicate((types, *needs, own))
         # Cells about quorums climb the ladder, where further quantifiers would mislead the solvers.
         is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
         primed = () if key.conjunct == types or is_plain else (types,)
-        self.graph.plans[key] = self._with_facts(key, CellPlan(premises, primed), proposal)
+        self.graph.plans[key] = self._add_facts(key, CellPlan(premises, primed), proposal)
 
     def _list_needs(self, conjunct: str, column: int, proposal: LemmaProposal) -> Iterator[str]:
         """The premises that the proposal suggests for a cell."""
@@ -127,7 +129,7 @@ class InvariantProof(CellBuilder):
             else:
                 yield from map(find_name, proposal.by_action[lemma][column - 1])
 
-    def _with_facts(self, key: CellKey, plan: CellPlan, proposal: LemmaProposal) -> CellPlan:
+    def _add_facts(self, key: CellKey, plan: CellPlan, proposal: LemmaProposal) -> CellPlan:
         if proposal.families and key.column != NEXT:
             return replace(plan, quorums=True)
         return replace(plan, facts=self.sizes.choose_first(key, plan.premises, bool(proposal.needs)))
@@ -171,11 +173,11 @@ class ModelGraph:
         self._taken: Final = {*system.module.scope.names, *THEOREMS}
 
     def find(self, formula: Term) -> Conjunct | None:
-        """The proved conjunct with this formula, or with this ``statement`` of its lemma."""
+        """The proved conjunct with this formula, or with this statement of its lemma."""
         conjunct = self._conjuncts.get(canonical(formula))
         return conjunct if conjunct and conjunct.name in self.graph.rows else None
 
-    def with_proved_types(self, problem: Problem, names: Sequence[str]) -> Problem:
+    def use_proved_types(self, problem: Problem, names: Sequence[str]) -> Problem:
         """The problem with the type invariant that the first of these proved rows rests on."""
         rows = [self.graph.rows[name] for name in self.graph.reach(names[:1])]
         types = max(rows, key=lambda row: row.role).formula
@@ -206,7 +208,7 @@ class ModelGraph:
     ) -> InvariantProof:
         """Like ``propose``, for state predicates of which each may assume all others."""
         lemmas = (
-            lemma_of(p, self._numbers.setdefault(p, _FIRST_NUMBER + len(self._numbers))) for p in predicates
+            make_lemma(p, self._numbers.setdefault(p, _FIRST_NUMBER + len(self._numbers))) for p in predicates
         )
         return self.propose(problem, LemmaProposal(tuple(lemmas), {}), implied)
 
@@ -233,17 +235,19 @@ class ModelGraph:
             row = self.graph.rows[name]
             if row.role is Role.TYPES or row.consecution.is_consequence:
                 continue
-            lemma = sources.get(name) or lemma_of(row.formula, -len(self.lemmas) - 1)
+            lemma = sources.get(name) or make_lemma(row.formula, -len(self.lemmas) - 1)
             self.lemmas.append(lemma)
-            self.statements.append(statement(lemma))
-            if not self.find(statement(lemma)):
-                self._conjuncts[canonical(statement(lemma))] = Conjunct(name, row.formula, not row.definition)
+            self.statements.append(state_lemma(lemma))
+            if not self.find(state_lemma(lemma)):
+                self._conjuncts[canonical(state_lemma(lemma))] = Conjunct(
+                    name, row.formula, not row.definition
+                )
 
     def name_formula(self, formula: Term, preferred: str) -> Conjunct:
         """The conjunct for a state predicate.  Equal formulas share it, and a definition keeps its name."""
         key = canonical(formula)
         if key not in self._conjuncts:
-            own = goal_of(self.graph.system.module, formula).name
+            own = make_goal(self.graph.system.module, formula).name
             self._conjuncts[key] = Conjunct(own or self._take_name(preferred), formula, defined=bool(own))
         return self._conjuncts[key]
 
@@ -255,13 +259,13 @@ class ModelGraph:
         return self._step_goals[action]
 
     def _name_lemma(self, lemma: Lemma, types: Sequence[Term], restate: Callable[[Term], Term]) -> Conjunct:
-        formula = statement(lemma, self._taken)
+        formula = state_lemma(lemma, self._taken)
         if proved := self.find(formula):
             return proved
         # The written proof has the simplified form.
-        return self.name_formula(restate(formula), name_lemma(simplified(formula, types), self._taken))
+        return self.name_formula(restate(formula), name_lemma(simplify_lemma(formula, types), self._taken))
 
     def _take_name(self, preferred: str) -> str:
-        name = unused_name(preferred, self._taken)
+        name = pick_unused_name(preferred, self._taken)
         self._taken.add(name)
         return name

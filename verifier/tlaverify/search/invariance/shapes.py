@@ -13,12 +13,12 @@ from typing import Final
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
-from tlaverify.search.engine.turns import without_checkpoints
+from tlaverify.search.engine.turns import suspend_checkpoints
 from tlaverify.search.infer.mining.paths import Path
 from tlaverify.search.infer.mining.selection import TRIES, Mine
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, typing_of
+from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.proof import ModelGraph
 from tlaverify.search.invariance.weaker_types import find_unpreserved
 
@@ -38,30 +38,36 @@ class _Candidate:
     if_unproved: tuple[_Candidate, ...] = ()
 
 
-def _candidates(path: Path) -> tuple[_Candidate, ...]:
+def _propose_candidates(path: Path) -> tuple[_Candidate, ...]:
     """The whole type of the path, or else its shape and the candidates of its parts."""
-    found = (*_shape(path), *(candidate for part in path.parts for candidate in _candidates(part)))
-    for formula in reversed(path.type_facts()):
-        found = (_Candidate(path, formula, found, _without_type(path)),)
+    found = (
+        *_propose_shape(path),
+        *(candidate for part in path.parts for candidate in _propose_candidates(part)),
+    )
+    for formula in reversed(path.list_type_facts()):
+        found = (_Candidate(path, formula, found, _propose_without_type(path)),)
     return found
 
 
-def _without_type(path: Path) -> tuple[_Candidate, ...]:
+def _propose_without_type(path: Path) -> tuple[_Candidate, ...]:
     """The shapes down to the first record or tuple, and the candidates of its fields."""
     if len(path.parts) == 1:
-        return (*_shape(path), *_without_type(path.parts[0]))
-    return (*_shape(path), *(candidate for part in path.parts for candidate in _candidates(part)))
+        return (*_propose_shape(path), *_propose_without_type(path.parts[0]))
+    return (
+        *_propose_shape(path),
+        *(candidate for part in path.parts for candidate in _propose_candidates(part)),
+    )
 
 
-def _domains(path: Path) -> tuple[_Candidate, ...]:
+def _propose_domains(path: Path) -> tuple[_Candidate, ...]:
     """The shapes of functions and records, without those in sets and sequences."""
     if path.shape is not None and any(is_builtin(term, "Seq") for term in subterms(path.shape)):
         return ()
     parts = (part for part in path.parts if is_builtin(part.term, "APPLY"))
-    return (*_shape(path), *(candidate for part in parts for candidate in _domains(part)))
+    return (*_propose_shape(path), *(candidate for part in parts for candidate in _propose_domains(part)))
 
 
-def _shape(path: Path) -> tuple[_Candidate, ...]:
+def _propose_shape(path: Path) -> tuple[_Candidate, ...]:
     return () if path.shape is None else (_Candidate(path, path.shape),)
 
 
@@ -93,7 +99,7 @@ class Shapes:
         self._adopted: Typing | None = None
         paths = [path for variable, path in mine.paths.roots.items() if variable in read]
         self._only_domains: Final = only_domains
-        first = _domains if only_domains else _candidates
+        first = _propose_domains if only_domains else _propose_candidates
         self._candidates = [candidate for path in paths for candidate in first(path)]
         self.is_complete = False
         mine.splicer.splice([], read, 2 * TRIES)
@@ -101,7 +107,7 @@ class Shapes:
     def complete(self) -> None:
         """Weaken the candidates until they are proved.  Several goals may do this in turns."""
         while not self.is_complete:
-            with without_checkpoints():
+            with suspend_checkpoints():
                 if not self._weaken():
                     self._conclude()
             checkpoint()
@@ -112,7 +118,7 @@ class Shapes:
             return False
         if false := self._find_refuted(candidates):
             candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
-            copies = self._copies_of(false, candidates)
+            copies = self._find_copies(false, candidates)
             self._candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
             return True
         facts = [candidate.formula for candidate in candidates]
@@ -120,7 +126,7 @@ class Shapes:
             self.unproved.update(find_unpreserved(self._model, self._problem, facts))
         failed = [candidate for candidate in candidates if candidate.formula in self.unproved]
         # Without its shape, nothing can be proved about the parts of a value.
-        lost = {part for c in failed if c.formula == c.path.shape for part in c.path.descendants()}
+        lost = {part for c in failed if c.formula == c.path.shape for part in c.path.list_descendants()}
         candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
         self._candidates = [candidate for candidate in candidates if candidate.path not in lost]
         return bool(failed)
@@ -131,8 +137,8 @@ class Shapes:
             return
         for variable, path in self.mine.paths.roots.items():
             if variable not in self.read:
-                self.demoted[variable] = [*path.type_facts(), *filter(None, [path.shape])]
-            elif (types := path.type_facts()) and set(types).isdisjoint(self.facts):
+                self.demoted[variable] = [*path.list_type_facts(), *filter(None, [path.shape])]
+            elif (types := path.list_type_facts()) and set(types).isdisjoint(self.facts):
                 self.demoted[variable] = types[-1:]
                 if not self.unproved.isdisjoint(types):
                     self.unproved.update(types)
@@ -142,12 +148,12 @@ class Shapes:
         self._adopted, self.facts, self.is_complete = typing, [typing.formula], True
         self.read.update(typing.types)
 
-    def typing(self) -> Typing:
+    def build_typing(self) -> Typing:
         """The proved facts as a type invariant."""
         if self._adopted is not None:
             return self._adopted
         formula = conjunction(self.facts)
-        found = typing_of(self._problem.system, formula, "")
+        found = extract_typing(self._problem.system, formula, "")
         return Typing({} if found is None else found.types, formula)
 
     def _find_refuted(self, candidates: list[_Candidate]) -> list[_Candidate]:
@@ -155,17 +161,19 @@ class Shapes:
         if false := [c for c in candidates if not self.mine.is_true(c.formula)]:
             return false
         splicer = self.mine.splicer
-        states = splicer.satisfying([c.formula for c in candidates])
+        states = splicer.select_satisfying([c.formula for c in candidates])
         return [
             c
             for c in candidates
-            if any(splicer.counterexamples(c.formula, states, n) for n in splicer.actions_on(c.formula))
+            if any(
+                splicer.find_counterexamples(c.formula, states, n) for n in splicer.list_actions_on(c.formula)
+            )
         ]
 
-    def _copies_of(self, false: list[_Candidate], candidates: list[_Candidate]) -> list[_Candidate]:
+    def _find_copies(self, false: list[_Candidate], candidates: list[_Candidate]) -> list[_Candidate]:
         """The types of the variables that get their values from one that has just lost its last type."""
         roots = {path: variable for variable, path in self.mine.paths.roots.items()}
         typed = [c for c in candidates if c.path in roots and c.formula != c.path.shape]
         lost = {roots[c.path] for c in false if c.path in roots} - {roots[c.path] for c in typed}
-        dependencies = dependencies_of(self._problem.system)
-        return [c for c in typed if lost & dependencies.closure([roots[c.path]])]
+        dependencies = get_dependencies(self._problem.system)
+        return [c for c in typed if lost & dependencies.reach([roots[c.path]])]

@@ -19,10 +19,10 @@ from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.graph.prover import CellProver
-from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, typing_of
+from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.proof import InvariantProof, ModelGraph
 
 
@@ -43,7 +43,7 @@ def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term])
     plan = CellPlan(premises, assumptions=frozenset(problem.from_model), helpers=model.prover.helpers)
     likely = list(facts)
     if failed.column > INIT:
-        assigned = dependencies_of(system).assigned[system.actions[failed.column - 1].closed]
+        assigned = get_dependencies(system).assigned[system.actions[failed.column - 1].closed]
         likely = [fact for fact in facts if assigned & {*variables_in(fact, system.definitions)}] or likely
     prover = CellProver(model.prover.trials)  # no proof should reuse these plans, which cite all assumptions
     for suspects in (likely, facts):
@@ -57,8 +57,8 @@ def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term])
 def propose_weaker_types(model: ModelGraph, proof: InvariantProof) -> Iterator[Typing]:
     """Type invariants for a proof whose own has failed: none, the needed types, and the inductive ones."""
     problem = proof.problem
-    if typing_of(problem.system, problem.goal, "") is not None and problem.typing.name != problem.name:
-        yield problem.typing.only(())  # the goal states the types that it needs
+    if extract_typing(problem.system, problem.goal, "") is not None and problem.typing.name != problem.name:
+        yield problem.typing.restrict(())  # the goal states the types that it needs
     if needed := keep_needed_types(proof):
         yield needed
     others = [key for key in proof.graph.list_open_cells() if key.conjunct != proof.types.name]
@@ -73,14 +73,14 @@ def keep_needed_types(proof: InvariantProof) -> Typing | None:
     """The types of the variables that the goal and the lemmas mention; None if those are all or none."""
     problem = proof.problem
     stated = conjunction([c.formula for c in (proof.target, *proof.lemmas.values(), *proof.step_goals)])
-    typing = problem.typing.only(variables_in(stated, problem.system.definitions))
+    typing = problem.typing.restrict(variables_in(stated, problem.system.definitions))
     return typing if 0 < len(typing.types) < len(problem.typing.types) else None
 
 
 def _keep_inductive_types(model: ModelGraph, problem: Problem) -> Typing:
     """Nat becomes Int, and of a type that still fails, only the domain of a function stays."""
     typing = problem.typing
-    wider = typing.wider(problem.system.definitions, below=True).types
+    wider = typing.widen(problem.system.definitions, below=True).types
     chains = [[fact] for fact in typing.frozen]
     for variable, type_ in typing.types.items():
         memberships = [builtin("\\in", ref(variable), own) for own in (type_, wider[variable])]
@@ -93,7 +93,7 @@ def _keep_inductive_types(model: ModelGraph, problem: Problem) -> Typing:
     facts = [fact for chain in chains for fact in chain]
     inductive = houdini(facts, lambda kept: find_unpreserved(model, problem, list_strongest(kept)))
     formula = conjunction(list_strongest(inductive))
-    found = typing_of(problem.system, formula, "")
+    found = extract_typing(problem.system, formula, "")
     return Typing(found.types if found else {}, formula)
 
 
@@ -102,6 +102,6 @@ def _state_domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[T
     for variable, type_ in types.items():
         found = unfold_head(type_, problem.system.definitions)
         if is_builtin(found, "[->]"):
-            argument = fresh(unused_name("x", problem.system.module.scope.names))
+            argument = fresh(pick_unused_name("x", problem.system.module.scope.names))
             value = builtin("APPLY", ref(variable), ref(argument))
             yield builtin("=", ref(variable), bind(Binder.FUNCTION, (Bound(argument, found.args[0]),), value))

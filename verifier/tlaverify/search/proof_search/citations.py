@@ -19,19 +19,19 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.divide import is_divisible
-from tlaverify.search.proof_search.facts import Citable, relevant, symbols_in
+from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
 from tlaverify.search.proof_search.premise_selection import (
     Selection,
-    distinct,
-    facts_without_next,
-    first_selections,
-    helpful_steps,
-    selections,
-    temporal_selections,
-    without_other_conjuncts,
+    drop_other_conjuncts,
+    drop_repeated,
+    list_first_selections,
+    list_selections,
+    list_temporal_selections,
+    select_facts_without_next,
+    select_helpful_steps,
 )
 from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver
-from tlaverify.search.proof_search.shapes import needs_induction, terms_assumed
+from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induction
 
 _COMPLETE_INDEX: Final = 1
 """Index of the selection that has all assumptions. A counterexample to it refutes the goal itself."""
@@ -129,8 +129,8 @@ def cite(
     part      like ``share``, but a counterexample is searched for, and the selections are the same.
     thorough  try all selections, even if the goal can be divided.
     """
-    own = (*offered, *helpful_steps(obligation))
-    lean = own if thorough else without_other_conjuncts(obligation, own)
+    own = (*offered, *select_helpful_steps(obligation))
+    lean = own if thorough else drop_other_conjuncts(obligation, own)
     if len(lean) < len(own) and (alone := _try_own_steps(obligation, facts, lean, prover)) is not None:
         return alone
     bare = replace(obligation, omitted=False, hidden=(), around=())
@@ -142,15 +142,15 @@ def cite(
         pragmas = ("ExpandENABLED",)
     bare = replace(bare, backends=bare.backends | {p.lower() for p in pragmas})
     if temporal:
-        found = _first_order(obligation, own, prover)
+        found = _prove_first_order(obligation, own, prover)
         if found is not None:
             return found
-    first = [] if temporal else distinct(first_selections(obligation, own))
+    first = [] if temporal else drop_repeated(list_first_selections(obligation, own))
     for selection, effort in (*((s, TYPED) for s in first), *((s, WHOLE) for s in first[-1:])):
         taken = prover.prove(with_additions(bare, selection), effort)
         if taken is not None:
             return SufficientPremises(bare, selection, taken, pragmas)
-    goal_share = min(share, _share_of(obligation, own))
+    goal_share = min(share, _choose_share(obligation, own))
     if not temporal and not thorough and share == 1 and is_divisible(obligation):
         start = prover.spent
         brief = _try_likeliest(obligation, facts, own, prover, SufficientPremises(bare, (), WHOLE, pragmas))
@@ -161,9 +161,9 @@ def cite(
     if any(f.rule for f in facts) and needs_induction(obligation):
         goal_share = min(goal_share, _PRE_INDUCTION_SHARE)
     passes = (
-        [(QUICK, distinct(temporal_selections(obligation, facts, own)))]
+        [(QUICK, drop_repeated(list_temporal_selections(obligation, facts, own)))]
         if temporal
-        else _passes(obligation, facts, own, share, goal_share)
+        else _list_passes(obligation, facts, own, share, goal_share)
     )
     refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
     end = prover.spent + min(part, goal_share) * prover.budget
@@ -186,7 +186,7 @@ def cite(
 
 
 def _is_about_a_step(obligation: Obligation) -> bool:
-    stated = (obligation.goal, *terms_assumed(obligation))
+    stated = (obligation.goal, *list_assumed_terms(obligation))
     return any(level_of(t, obligation.definitions) is Level.ACTION for t in stated)
 
 
@@ -195,7 +195,7 @@ def _try_own_steps(
 ) -> SufficientPremises | None:
     """Try one query with all definitions and assumptions, but only the proof steps in ``own``."""
     bare = replace(obligation, omitted=False, hidden=(), around=())
-    _, _, every, *_ = selections(obligation, facts, own, [])
+    _, _, every, *_ = list_selections(obligation, facts, own, [])
     taken = prover.prove(with_additions(bare, every), BRIEF)
     return None if taken is None else SufficientPremises(bare, every, taken)
 
@@ -209,9 +209,11 @@ def _try_likeliest(
 ) -> SufficientPremises | Refutation | None:
     """Try the likeliest selections for a divisible goal. Stop early if the queries are expensive."""
     likely: list[Selection] = []
-    near, whole, every, *_ = selections(obligation, facts, own, likely)
+    near, whole, every, *_ = list_selections(obligation, facts, own, likely)
     about_steps = [f for f in facts if f.level is Level.ACTION and not f.assumed and not f.schema]
-    lemmas = [f.hypothesis for f in relevant(about_steps, symbols_in([obligation.goal]), _MAX_LEMMAS)]
+    lemmas = [
+        f.hypothesis for f in select_relevant(about_steps, collect_symbols([obligation.goal]), _MAX_LEMMAS)
+    ]
     start = prover.spent
     tries = [(every, BRIEF), *([((*near, *lemmas), QUICK)] if lemmas else [])]
     for number, (selection, effort) in enumerate((*tries, *((s, TYPED) for s in likely[:2]), (near, QUICK))):
@@ -225,7 +227,7 @@ def _try_likeliest(
     return replace(nothing, selection=whole, effort=found) if isinstance(found, Effort) else found
 
 
-def _passes(
+def _list_passes(
     obligation: Obligation,
     facts: Sequence[Citable],
     own: Sequence[Hypothesis],
@@ -234,37 +236,37 @@ def _passes(
 ) -> list[tuple[Effort, list[Selection]]]:
     """Return the passes as (effort, selections). With a small ``share``, likely selections come first."""
     likely: list[Selection] = []
-    every = list(selections(obligation, facts, own, likely))
-    tries = distinct(every)
+    every = list(list_selections(obligation, facts, own, likely))
+    tries = drop_repeated(every)
     # with no assumptions, the first selection is already complete, so it also gets a large budget
     alone = [every[0]] if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX]) else []
     if share < 1:
-        return [(TYPED, distinct(likely)), (QUICK, tries)]
-    promising = distinct(
+        return [(TYPED, drop_repeated(likely)), (QUICK, tries)]
+    promising = drop_repeated(
         (*likely, *tries[_COMPLETE_INDEX + 1 : _MAX_EXPENSIVE_SELECTIONS], max(tries, key=len))
     )
     first = (
-        [(TYPED, distinct((*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely)))]
+        [(TYPED, drop_repeated((*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely)))]
         if goal_share < 1
         else []
     )
     return [*first, (LONG, alone), (QUICK, tries), (LONG, promising)]
 
 
-def _share_of(obligation: Obligation, own: Sequence[Hypothesis]) -> float:
+def _choose_share(obligation: Obligation, own: Sequence[Hypothesis]) -> float:
     """The share of the budget to spend on the goal before a strategy splits it."""
     goal = obligation.goal
     if is_builtin(goal, "[]_"):
         return _REFINEMENT_SHARE
     premises = conjuncts(goal.args[0]) if is_builtin(goal, "=>") else ()
-    given = facts_without_next(obligation, own)
+    given = select_facts_without_next(obligation, own)
     assumed = terms_of(h.statement for h in (*given, *own))
     if any(is_builtin(t, "[]_") for t in (*premises, *assumed)):
         return _NEXT_STEP_SHARE
     return 1 if given == obligation.hypotheses else _ONE_ACTION_SHARE
 
 
-def _first_order(
+def _prove_first_order(
     obligation: Obligation, own: Sequence[Hypothesis], prover: BudgetedProver
 ) -> SufficientPremises | None:
     """Prove a quantified temporal formula by first-order reasoning: PTL does not instantiate quantifiers."""
@@ -275,7 +277,7 @@ def _first_order(
         return None
     bare = replace(obligation, omitted=False, hidden=(), around=())
     selection: Selection = (*own, *temporal)
-    enough = prover.by_solver(with_additions(bare, selection))
+    enough = prover.prove_by_solver(with_additions(bare, selection))
     return None if enough is None else SufficientPremises(bare, selection, enough)
 
 

@@ -65,14 +65,18 @@ class BuildingBlocks:
     sequences: tuple[Term, ...] = ()
     elements: tuple[Term, ...] = ()
 
-    def members(self, space: SearchSpace) -> Iterator[Term]:
+    def construct_members(self, space: SearchSpace) -> Iterator[Term]:
         """Constructed elements of the space, the likeliest first."""
         if space.sequences:
-            yield from self._sequences()
+            yield from self._construct_sequences()
             return
-        yield from self._sets(space.over) if space.to is None else self._functions(space.over, space.to)
+        yield from (
+            self._construct_sets(space.over)
+            if space.to is None
+            else self._construct_functions(space.over, space.to)
+        )
 
-    def _sequences(self) -> Iterator[Term]:
+    def _construct_sequences(self) -> Iterator[Term]:
         r"""Yield the split of t at ``Len(s)`` and ``s \o t`` for each pair s, t; then short sequences."""
         for s, t in permutations(self.sequences, 2):
             length, end = builtin("Len", s), builtin("Len", t)
@@ -84,22 +88,22 @@ class BuildingBlocks:
         yield builtin("<<>>")
         yield from (builtin("<<>>", element) for element in self.elements)
 
-    def _sets(self, over: Term) -> Iterator[Term]:
+    def _construct_sets(self, over: Term) -> Iterator[Term]:
         x = ref(_X)
         for image in (*(builtin("APPLY", f, x) for f in self.functions), x):
             yield bind(Binder.FILTER, (Bound(_X, over),), builtin("~", builtin("\\in", x, image)))
         yield over
         yield builtin("{}")
 
-    def _functions(self, over: Term, to: Term) -> Iterator[Term]:
+    def _construct_functions(self, over: Term, to: Term) -> Iterator[Term]:
         x, y = ref(_X), ref(_Y)
 
-        def made(value: Term) -> Term:
+        def make_function(value: Term) -> Term:
             return bind(Binder.FUNCTION, (Bound(_X, over),), value)
 
         for image in self.images:
             if len(image.bounds) == 1 and image.bounds[0].domain == over:
-                yield made(instantiate(image, (x,)))
+                yield make_function(instantiate(image, (x,)))
         for fact in self.exist:
             inner = fact.body
             assert isinstance(inner, Bind)
@@ -107,17 +111,19 @@ class BuildingBlocks:
                 inner = instantiate(fact, (x,))
                 assert isinstance(inner, Bind)
                 holds = instantiate(inner, (y,))
-                yield made(bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
+                yield make_function(bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
         for f in self.functions:
             for g in self.functions:
                 if f != g:
-                    yield made(builtin("APPLY", g, builtin("APPLY", f, x)))
+                    yield make_function(builtin("APPLY", g, builtin("APPLY", f, x)))
         for f in self.functions:
-            yield made(bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x)))
-        yield made(x)
+            yield make_function(
+                bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x))
+            )
+        yield make_function(x)
 
 
-def building_blocks(obligation: Obligation) -> BuildingBlocks:
+def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
     try:
         whole = prepare(replace(obligation, visible=frozenset(obligation.definitions), omitted=False))
     except OutOfWork:
@@ -150,7 +156,7 @@ def building_blocks(obligation: Obligation) -> BuildingBlocks:
 
 
 def _has_functions(domain: Term, definitions: Mapping[Symbol, Definition]) -> bool:
-    space = space_of(domain, definitions)
+    space = find_space(domain, definitions)
     return space is not None and space.to is not None
 
 
@@ -158,7 +164,7 @@ def _states_existence(t: Bind) -> bool:
     return t.binder is Binder.FORALL and isinstance(t.body, Bind) and t.body.binder is Binder.EXISTS
 
 
-def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+def find_space(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
     {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
@@ -167,7 +173,7 @@ def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> S
         return None
     shown = unfold_head(domain, definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FILTER:
-        return space_of(shown.bounds[0].domain, definitions)
+        return find_space(shown.bounds[0].domain, definitions)
     if is_builtin(shown, "SUBSET"):
         return SearchSpace(shown.args[0])
     if is_builtin(shown, "Seq"):
@@ -175,9 +181,9 @@ def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> S
     if is_builtin(shown, "[->]"):
         return SearchSpace(shown.args[0], shown.args[1])
     if is_builtin(shown, "\\cap"):
-        return _first_space(shown.args, definitions)
+        return _find_first_space(shown.args, definitions)
     return None
 
 
-def _first_space(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
-    return next((s for s in (space_of(t, definitions) for t in sets) if s is not None), None)
+def _find_first_space(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+    return next((s for s in (find_space(t, definitions) for t in sets) if s is not None), None)

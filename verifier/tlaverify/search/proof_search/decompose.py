@@ -19,8 +19,8 @@ from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import goal_as_sequent, head_unfolded
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import expose_head, open_goal
 
 _MAX_FACTS: Final = 6
 """The largest number of facts that are offered, the most recent first.
@@ -39,56 +39,62 @@ class Decomposition:
     steps: Callable[[Subgoal], StepsProof]
 
 
-def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
+def list_decompositions(obligation: Obligation) -> Iterator[Decomposition]:
     """List the splits by the goal's outermost operator, then the splits by a fact. No solver is called.
 
     Definitions are expanded to find these operators.
     """
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
-        yield from _goal_splits(obligation)
-        yield from islice(_fact_splits(obligation), _MAX_FACTS)
+        yield from _split_goal(obligation)
+        yield from islice(_split_facts(obligation), _MAX_FACTS)
 
 
-def _goal_splits(obligation: Obligation) -> Iterator[Decomposition]:
-    shown = head_unfolded(obligation.goal, obligation.definitions)
+def _split_goal(obligation: Obligation) -> Iterator[Decomposition]:
+    shown = expose_head(obligation.goal, obligation.definitions)
     if is_builtin(shown, "=>") or _binds(shown, Binder.FORALL):
         yield Decomposition("Assume what the goal assumes", _suffices_step)
     elif is_builtin(shown, "/\\"):
-        yield Decomposition("Prove each conjunct of the goal by itself", partial(_step_per_goal, shown.args))
+        yield Decomposition(
+            "Prove each conjunct of the goal by itself", partial(_write_step_per_goal, shown.args)
+        )
     elif is_builtin(shown, "<=>"):
         a, b = shown.args
         both = builtin("=>", a, b), builtin("=>", b, a)
-        yield Decomposition("Prove both directions of the goal", partial(_step_per_goal, both))
+        yield Decomposition("Prove both directions of the goal", partial(_write_step_per_goal, both))
     elif is_builtin(shown, "\\/"):
         for part in shown.args:
             title = f"Prove {_abbreviate(part, obligation)}, assuming the rest of the goal is false"
             yield Decomposition(title, partial(_prove_disjunct, shown.args, part))
     elif isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
         (bound,) = shown.bounds
-        for value in _members(obligation, bound.domain):
+        for value in _list_members(obligation, bound.domain):
             title = f"Prove that {_abbreviate(value, obligation)} is a witness"
             formula = instantiate(shown, (value,))
-            yield Decomposition(title, partial(_step_per_goal, (formula,)))
+            yield Decomposition(title, partial(_write_step_per_goal, (formula,)))
 
 
-def _fact_splits(obligation: Obligation) -> Iterator[Decomposition]:
+def _split_facts(obligation: Obligation) -> Iterator[Decomposition]:
     """Yield a split for each fact, cited or not, that is a disjunction, an implication or an existential."""
     assumed = (fact for fact in obligation.around if fact.is_assumption)
     for fact in reversed((*assumed, *obligation.hypotheses, *obligation.hidden)):
         if not isinstance(fact.statement, Term):
             continue
         for part in conjuncts(fact.statement):
-            name = _fact_title(fact, part, obligation)
-            shown = head_unfolded(part, obligation.definitions)
+            name = _name_fact(fact, part, obligation)
+            shown = expose_head(part, obligation.definitions)
             if is_builtin(shown, "\\/"):
-                yield Decomposition(f"Use {name}: a case for each disjunct", partial(_cases, shown.args))
+                yield Decomposition(
+                    f"Use {name}: a case for each disjunct", partial(_write_cases, shown.args)
+                )
             elif is_builtin(shown, "=>"):
-                yield Decomposition(f"Use {name}: prove what it assumes", partial(_step_per_goal, shown.args))
+                yield Decomposition(
+                    f"Use {name}: prove what it assumes", partial(_write_step_per_goal, shown.args)
+                )
             elif _binds(shown, Binder.EXISTS):
                 yield Decomposition(f"Use {name}: pick what exists", partial(_pick_step, shown))
 
 
-def _fact_title(fact: Hypothesis, part: Term, obligation: Obligation) -> str:
+def _name_fact(fact: Hypothesis, part: Term, obligation: Obligation) -> str:
     return fact.name or _abbreviate(part, obligation)
 
 
@@ -102,7 +108,7 @@ def _binds(term: Term, binder: Binder) -> bool:
     return isinstance(term, Bind) and term.binder is binder
 
 
-def _members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
+def _list_members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
     r"""Return each term t for which a hypothesis states ``t \in domain``."""
     for fact in obligation.hypotheses:
         if is_builtin(fact.statement, "\\in") and fact.statement.args[1] == domain:
@@ -110,25 +116,25 @@ def _members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
 
 
 def _suffices_step(problem: Subgoal) -> StepsProof:
-    sequent = goal_as_sequent(problem.obligation.goal, problem.obligation.definitions, problem.taken)
-    return with_qed(problem.step("", sequent, keyword="SUFFICES"))
+    sequent = open_goal(problem.obligation.goal, problem.obligation.definitions, problem.is_taken)
+    return add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
 
 
-def _step_per_goal(goals: tuple[Term, ...], problem: Subgoal) -> StepsProof:
-    return with_qed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
+def _write_step_per_goal(goals: tuple[Term, ...], problem: Subgoal) -> StepsProof:
+    return add_qed(*(problem.write_step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def _cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> StepsProof:
-    return with_qed(*(problem.step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
+def _write_cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> StepsProof:
+    return add_qed(*(problem.write_step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
 
 
 def _prove_disjunct(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> StepsProof:
     others = tuple(builtin("~", other) for other in disjuncts if other is not part)
-    return with_qed(problem.step("", Sequent(others, part), keyword="SUFFICES"))
+    return add_qed(problem.write_step("", Sequent(others, part), keyword="SUFFICES"))
 
 
 def _pick_step(formula: Term, problem: Subgoal) -> StepsProof:
     assert isinstance(formula, Bind)
-    return with_qed(
-        problem.pick(formula, [problem.free(b.symbol.name.split("$")[0]) for b in formula.bounds])
+    return add_qed(
+        problem.pick(formula, [problem.pick_name(b.symbol.name.split("$")[0]) for b in formula.bounds])
     )

@@ -14,35 +14,35 @@ from tlaverify.kernel.term import Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.shapes import (
-    enclosing_assumptions,
-    goal_as_sequent,
-    head_unfolded,
-    terms_assumed,
+    expose_head,
+    list_assumed_terms,
+    list_enclosing_assumptions,
+    open_goal,
 )
 
 
 def is_divisible(obligation: Obligation) -> bool:
     """Whether a goal about states or steps is a conjunction, or is about several actions."""
     definitions = obligation.definitions
-    sequent = goal_as_sequent(obligation.goal, definitions, lambda _: False)
+    sequent = open_goal(obligation.goal, definitions, lambda _: False)
     premises = [t for t in sequent.context if isinstance(t, Term)]
-    stated = (sequent.goal, *premises, *terms_assumed(obligation))
+    stated = (sequent.goal, *premises, *list_assumed_terms(obligation))
     if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
         return False
-    if is_builtin(head_unfolded(sequent.goal, definitions), "/\\") or next(
-        action_disjuncts(obligation), None
+    if is_builtin(expose_head(sequent.goal, definitions), "/\\") or next(
+        list_action_disjuncts(obligation), None
     ):
         return True
-    cases = (h.statement for h in enclosing_assumptions(obligation))
+    cases = (h.statement for h in list_enclosing_assumptions(obligation))
     in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)
     return not in_case and any(is_builtin(t, "[]_") for t in stated[1:])
 
 
-def action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
+def list_action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
     """List the disjuncts of each undecided disjunction in an assumed action."""
     definitions = obligation.definitions
     steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
-    given = dict.fromkeys((*terms_assumed(obligation), *steps))
+    given = dict.fromkeys((*list_assumed_terms(obligation), *steps))
     for t in given:
         if isinstance(t, Term) and not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
             for part in conjuncts(unfold_head(t, definitions)):

@@ -41,8 +41,8 @@ _SAME_RELATION_WEIGHT: Final = 1.25
 class Citable:
     """A theorem or assumption that BY can name.
 
-    symbols  the symbols in its statement (``symbols_in``).
-    heads    the relations in its conclusion (``heads_of``).
+    symbols  the symbols in its statement (``collect_symbols``).
+    heads    the relations in its conclusion (``find_heads``).
     level    the highest level of a term in its statement.
     schema   whether it declares operators, so that it can only be used through instances.
     assumed  whether an assumption states it, so that a search offers it to every step.
@@ -61,17 +61,17 @@ class Citable:
     bound_names: frozenset[str] = frozenset()
 
 
-def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[Citable, ...]:
+def list_citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[Citable, ...]:
     """The theorems and assumptions that a proof in this context may cite, in the order of the module.
 
     assumes  the ASSUMEs whose own text is quoted if they have no name.
     """
-    entries = {id(e): e for e in _entries(context.scope.names.values())}
+    entries = {id(e): e for e in _list_entries(context.scope.names.values())}
     found: dict[Term | Sequent, Citable] = {}
     names = NamesAt(context.scope)
     for entry in entries.values():
         fact = stated(context.scope, entry, entry.statement).hypothesis
-        found.setdefault(fact.statement, _citable(entry.name, fact, entry.assumed, context))
+        found.setdefault(fact.statement, _make_citable(entry.name, fact, entry.assumed, context))
     for other in context.before:  # an assumption without a name is cited by its formula
         fact = other.hypothesis
         if not isinstance(fact.statement, Term) or not fact.name.startswith("line "):
@@ -80,7 +80,7 @@ def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[
             found[fact.statement] = replace(found[fact.statement], assumed=True)
         else:
             text = assumption_text(fact.statement, assumes, context.scope)
-            quoted = _citable(text or show(fact.statement, 10_000, names=names), fact, True, context)
+            quoted = _make_citable(text or show(fact.statement, 10_000, names=names), fact, True, context)
             # A word without a meaning here is bound, or else harmless, like a keyword or a field.
             bound = frozenset(
                 word for word in re.findall(r"(?<![\\\w])\w+", quoted.name) if not names.means(word)
@@ -89,17 +89,17 @@ def citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> tuple[
     return tuple(found.values())
 
 
-def _citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Citable:
+def _make_citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Citable:
     schema = isinstance(fact.statement, Sequent) and any(
         isinstance(e, New) and e.symbol.arity for e in fact.statement.context
     )
     level = max(level_of(t, context.definitions) for t in terms_of((fact.statement,)))
     rule = isinstance(fact.statement, Sequent) and _proves_operator(fact.statement)
-    heads = heads_of(fact.statement if isinstance(fact.statement, Term) else fact.statement.goal)
+    heads = find_heads(fact.statement if isinstance(fact.statement, Term) else fact.statement.goal)
     return Citable(
         name,
         hypothesis=fact,
-        symbols=symbols_in((fact.statement,)),
+        symbols=collect_symbols((fact.statement,)),
         level=level,
         schema=schema,
         assumed=assumed,
@@ -108,12 +108,12 @@ def _citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Ci
     )
 
 
-def heads_of(goal: Term) -> frozenset[str]:
+def find_heads(goal: Term) -> frozenset[str]:
     r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
     while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
         goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
     if is_builtin(goal, "/\\"):
-        return frozenset(h for part in goal.args for h in heads_of(part))
+        return frozenset(h for part in goal.args for h in find_heads(part))
     is_relation = is_builtin_of(goal, RELATIONS)
     return frozenset((goal.op.name,)) if is_relation else frozenset()  # type: ignore[attr-defined]
 
@@ -127,15 +127,15 @@ def _proves_operator(statement: Sequent) -> bool:
     return isinstance(goal, Apply) and goal.op in declared
 
 
-def _entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:
+def _list_entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:
     for entry in entries:
         if isinstance(entry, InstanceEntry) and not entry.params:
-            yield from (e for e in _entries(entry.members.values()) if not e.library)
+            yield from (e for e in _list_entries(entry.members.values()) if not e.library)
         elif isinstance(entry, FactEntry) and (entry.theorem or entry.assumed) and not entry.params:
             yield entry
 
 
-def symbols_in(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
+def collect_symbols(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
     """The operators, constants and variables in the statements, without the common built-in operators."""
     return frozenset(
         s
@@ -145,7 +145,7 @@ def symbols_in(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
     )
 
 
-def relevant(
+def select_relevant(
     facts: Sequence[Citable], symbols: Iterable[Symbol], most: int, heads: Set[str] = frozenset()
 ) -> list[Citable]:
     """The facts most relevant to the given symbols, at most ``most`` of them, the best first.

@@ -29,81 +29,95 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
-from tlaverify.search.proof_search.facts import Citable, citable_facts
+from tlaverify.search.proof_search.facts import Citable, list_citable_facts
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import CitationHistory
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
-from tlaverify.search.proof_search.shapes import is_recursive, terms_assumed
-from tlaverify.search.proof_search.strategies.abduction import from_failing_case
-from tlaverify.search.proof_search.strategies.bridges import bridges
-from tlaverify.search.proof_search.strategies.cases import cases, disjunct_cases
-from tlaverify.search.proof_search.strategies.constructions import constructions, picks
-from tlaverify.search.proof_search.strategies.extension import concatenation_indices, extensionality
-from tlaverify.search.proof_search.strategies.fair_simulation import fair_simulation
-from tlaverify.search.proof_search.strategies.finiteness import finiteness
-from tlaverify.search.proof_search.strategies.frames import frames
-from tlaverify.search.proof_search.strategies.helpful_process import by_helpful_action, by_helpful_process
-from tlaverify.search.proof_search.strategies.induction import induction, over_sequences
-from tlaverify.search.proof_search.strategies.inferred_types import with_types
-from tlaverify.search.proof_search.strategies.inner_recursion import by_inner_recursion
-from tlaverify.search.proof_search.strategies.instances import instances
-from tlaverify.search.proof_search.strategies.invariance import invariance
-from tlaverify.search.proof_search.strategies.leads_to_chain import by_leads_to_chain
-from tlaverify.search.proof_search.strategies.lemmas import by_premises, in_next_state, lemmas
-from tlaverify.search.proof_search.strategies.liveness import liveness
-from tlaverify.search.proof_search.strategies.parts import conjuncts_of_step, parts, properties
-from tlaverify.search.proof_search.strategies.ranking_function import by_ranking_function
-from tlaverify.search.proof_search.strategies.simulation import (
-    same_name_simulation,
-    simulation,
-    thorough_simulation,
+from tlaverify.search.proof_search.shapes import is_recursive, list_assumed_terms
+from tlaverify.search.proof_search.strategies.abduction import prove_from_failing_case
+from tlaverify.search.proof_search.strategies.bridges import propose_bridges
+from tlaverify.search.proof_search.strategies.cases import split_into_actions, split_into_disjuncts
+from tlaverify.search.proof_search.strategies.constructions import try_constructions, try_picks
+from tlaverify.search.proof_search.strategies.extension import (
+    prove_by_extensionality,
+    state_concatenation_indices,
 )
-from tlaverify.search.proof_search.strategies.smallest import smallest
-from tlaverify.search.proof_search.strategies.step_lemma import by_step_lemma
-from tlaverify.search.proof_search.strategies.witnesses import witnesses
-from tlaverify.search.proof_search.unused_steps import without_unused_steps
+from tlaverify.search.proof_search.strategies.fair_simulation import prove_fair_simulation
+from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
+from tlaverify.search.proof_search.strategies.frames import add_frames
+from tlaverify.search.proof_search.strategies.helpful_process import (
+    prove_by_helpful_action,
+    prove_by_helpful_process,
+)
+from tlaverify.search.proof_search.strategies.induction import induct_over_sequences, prove_by_induction
+from tlaverify.search.proof_search.strategies.inferred_types import supply_types
+from tlaverify.search.proof_search.strategies.inner_recursion import prove_by_inner_recursion
+from tlaverify.search.proof_search.strategies.instances import add_instances
+from tlaverify.search.proof_search.strategies.invariance import prove_invariance
+from tlaverify.search.proof_search.strategies.leads_to_chain import prove_by_leads_to_chain
+from tlaverify.search.proof_search.strategies.lemmas import apply_lemmas, prove_by_premises, use_in_next_state
+from tlaverify.search.proof_search.strategies.liveness import prove_liveness
+from tlaverify.search.proof_search.strategies.parts import (
+    split_into_parts,
+    split_primed_conjunction,
+    split_properties,
+)
+from tlaverify.search.proof_search.strategies.ranking_function import prove_by_ranking_function
+from tlaverify.search.proof_search.strategies.simulation import (
+    simulate,
+    simulate_by_name,
+    simulate_thoroughly,
+)
+from tlaverify.search.proof_search.strategies.smallest import pick_smallest
+from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_lemma
+from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
+from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
-    by_step_lemma,
-    invariance,
-    properties,
-    bridges,
-    with_types(by_helpful_action),
-    with_types(liveness),
-    with_types(fair_simulation),
-    with_types(by_leads_to_chain),
-    with_types(by_ranking_function),
-    with_types(by_helpful_process),
-    by_premises,
-    cases,
-    same_name_simulation,
-    frames,
-    disjunct_cases,
-    conjuncts_of_step,
-    simulation,
-    in_next_state,
-    instances,
-    thorough_simulation,
-    finiteness,
-    witnesses,
-    constructions,
-    smallest,
-    lemmas,
-    by_inner_recursion,
-    induction,
-    parts,
-    extensionality,
-    concatenation_indices,
-    over_sequences,
-    picks,
-    from_failing_case,
+    prove_by_step_lemma,
+    prove_invariance,
+    split_properties,
+    propose_bridges,
+    supply_types(prove_by_helpful_action),
+    supply_types(prove_liveness),
+    supply_types(prove_fair_simulation),
+    supply_types(prove_by_leads_to_chain),
+    supply_types(prove_by_ranking_function),
+    supply_types(prove_by_helpful_process),
+    prove_by_premises,
+    split_into_actions,
+    simulate_by_name,
+    add_frames,
+    split_into_disjuncts,
+    split_primed_conjunction,
+    simulate,
+    use_in_next_state,
+    add_instances,
+    simulate_thoroughly,
+    prove_finiteness,
+    try_witnesses,
+    try_constructions,
+    pick_smallest,
+    apply_lemmas,
+    prove_by_inner_recursion,
+    prove_by_induction,
+    split_into_parts,
+    prove_by_extensionality,
+    state_concatenation_indices,
+    induct_over_sequences,
+    try_picks,
+    prove_from_failing_case,
 )
 """The strategies, in the order in which they are tried."""
-_FACT_ADDING: Final[tuple[Strategy, ...]] = (instances,)
+_FACT_ADDING: Final[tuple[Strategy, ...]] = (add_instances,)
 """Strategies that only add facts. These are also tried beyond the depth limit."""
 
-_SPECULATIVE: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
+_SPECULATIVE: Final[tuple[Strategy, ...]] = (
+    prove_by_induction,
+    induct_over_sequences,
+    prove_from_failing_case,
+)
 _SPECULATIVE_SHARE: Final = 0.3
 """Share of the remaining budget for one attempt of a strategy that may produce false subgoals.
 
@@ -172,7 +186,9 @@ def find_proof(
     watch    called with the id of each step before the search for its citations starts.
     """
     facts = [
-        f for f in citable_facts(theorem.context, theorem.module.assumes) if f.hypothesis.place not in without
+        f
+        for f in list_citable_facts(theorem.context, theorem.module.assumes)
+        if f.hypothesis.place not in without
     ]
     at = step or theorem.id
     inferred = InferredInvariants(theorem)
@@ -193,16 +209,16 @@ def find_proof(
         search.minimise()
     except KeyboardInterrupt:
         return SearchResult(search.best, interrupted=True)
-    return SearchResult(without_unused_steps(search.draft, level_below(at)))
+    return SearchResult(drop_unused_steps(search.draft, level_below(at)))
 
 
-def _citation_share(obligation: Obligation) -> float:
+def _choose_citation_share(obligation: Obligation) -> float:
     """The share of the budget for citations, before strategies are tried."""
     goal, definitions = obligation.goal, obligation.definitions
     level = level_of(goal, definitions)
     if level is Level.CONSTANT:
         return _CONSTANT_GOAL_SHARE
-    whole = builtin("/\\", goal, *terms_assumed(obligation))
+    whole = builtin("/\\", goal, *list_assumed_terms(obligation))
     used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
     if level is Level.TEMPORAL:
         return 1.0
@@ -244,11 +260,11 @@ class _ProofSearch:
             share = (1 - self.prover.spent / self.prover.budget) / min(
                 _MINIMISATION_DIVISOR, len(todo) - done
             )
-            enough = self._sufficient(name, leaf) if share > 0 else None
+            enough = self._read_premises(name, leaf) if share > 0 else None
             if enough is not None:
-                self._put(name, self._by(enough.bare, history.shorten(enough, share)))
+                self._put(name, self._write_by(enough.bare, history.shorten(enough, share)))
 
-    def _sufficient(self, name: str, leaf: ByProof) -> SufficientPremises | None:
+    def _read_premises(self, name: str, leaf: ByProof) -> SufficientPremises | None:
         """Convert a leaf's citations to premises; None if they are ambiguous or insufficient."""
         opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
         now, then = (
@@ -274,12 +290,12 @@ class _ProofSearch:
         bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
         return SufficientPremises(bare, tuple(selection), effort, pragmas)
 
-    def _by(self, obligation: Obligation, found: Premises) -> ByProof:
-        return Subgoal(self.theorem, obligation, self.facts, self.prover).by(found)
+    def _write_by(self, obligation: Obligation, found: Premises) -> ByProof:
+        return Subgoal(self.theorem, obligation, self.facts, self.prover).write_by(found)
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
-        part = _citation_share(obligation) if level <= self.depth else 1.0
+        part = _choose_citation_share(obligation) if level <= self.depth else 1.0
         proved = self._cite(obligation, part=part, thorough=level > self.depth)
         if proved is not None:
             return proved
@@ -318,7 +334,7 @@ class _ProofSearch:
             return self._mark_open(obligation, "there is a counterexample", found)
         if found is None:
             return None
-        self._put(obligation.step, self._by(obligation, found.whole))
+        self._put(obligation.step, self._write_by(obligation, found.whole))
         return True
 
     def _reduce(
@@ -341,7 +357,7 @@ class _ProofSearch:
                         continue
                     tried.append(steps)
                     self.draft = start
-                    with self._part_of_budget(strategy):
+                    with self._limit_budget(strategy):
                         left = self._try(at, StepsProof((*before, *steps.steps)), level, len(before))
                     if left == 0:
                         return 0
@@ -354,12 +370,12 @@ class _ProofSearch:
         self.draft = best
         return fewest
 
-    def _part_of_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
+    def _limit_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
         """Cap the budget of a speculative strategy's attempt, so that later strategies can run."""
         if strategy not in _SPECULATIVE:
             return nullcontext()
         left = self.prover.budget - self.prover.kept - self.prover.spent
-        return self.prover.at_most(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
+        return self.prover.limit_share(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
 
     def _try(self, at: str, steps: StepsProof, level: int, since: int) -> int | None:
         """Prove the steps of a reduction.
@@ -390,7 +406,9 @@ class _ProofSearch:
             # a constant goal has just been tried in its form before SUFFICES
             again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
             proved = (
-                None if picked else self._cite(goal, _RETRY_SHARE if again else 1.0, _citation_share(goal))
+                None
+                if picked
+                else self._cite(goal, _RETRY_SHARE if again else 1.0, _choose_citation_share(goal))
             )
             if proved is None:
                 return self._reduce(at, goal, level, done)

@@ -10,7 +10,7 @@ from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.infer.predicates import definitions_for, lemmas_for, types_of
+from tlaverify.search.infer.predicates import infer_lemmas, infer_types, select_definitions
 
 
 class InferredInvariants:
@@ -23,7 +23,7 @@ class InferredInvariants:
         self._theorem = theorem
         self._lemmas: dict[tuple[Term, ...], tuple[Term, ...]] = {}
         self.found: tuple[Term, ...] = ()
-        """The ``lemmas`` that were asked for last."""
+        """The last result of ``find_lemmas``."""
 
     @cached_property
     def system(self) -> TransitionSystem | None:
@@ -38,16 +38,16 @@ class InferredInvariants:
     @cached_property
     def types(self) -> tuple[Term, ...]:
         r"""Return ``x \in S`` for each variable; empty if the theorem does not assume a specification."""
-        return () if self.system is None else types_of(self.system)
+        return () if self.system is None else infer_types(self.system)
 
     def select_written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
         """Return types and module predicates that make ``always`` inductive in small instances."""
-        return definitions_for(self.system, always) if self.system and self.types else ()
+        return select_definitions(self.system, always) if self.system and self.types else ()
 
-    def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+    def find_lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
         """Return state predicates that help to prove ``[]P`` for each formula P in ``always``."""
         if always not in self._lemmas:
-            found = lemmas_for(self.system, always) if self.system and self.types else ()
+            found = infer_lemmas(self.system, always) if self.system and self.types else ()
             self._lemmas[always] = tuple(found)
         self.found = self._lemmas[always]
         return self.found

@@ -44,7 +44,7 @@ def insert_proof(
     workspace, before = Workspace(), module.path.read_bytes()
     source = source_of(module.path, before.decode("utf-8-sig", "replace"))
     now = workspace.change(module.path, source.text, module.roots)
-    found = None if module.snapshot is None else _counterpart(theorem, module.snapshot, now)
+    found = None if module.snapshot is None else _find_counterpart(theorem, module.snapshot, now)
     if now.program is None or found is None:
         return "the theorem was changed in the meantime"
     assert isinstance(found.context.unit, TheoremUnit)
@@ -60,7 +60,7 @@ def insert_proof(
         edit = replace(edit, text=f"\n(* The earlier proof, which fails:\n{earlier}\n*)\n{new}")
     text = extending(now.program.main.node, editor.apply([edit]), extends)
     then = workspace.change(module.path, text, module.roots)
-    stands = _counterpart(found.context, now, then)
+    stands = _find_counterpart(found.context, now, then)
     at = "!".join((stands.id, *names)) if stands is not None else ""
     own = [o for o in stands.obligations if f"{o.step}!".startswith(f"{at}!")] if stands is not None else []
     if not own or len(then.diagnostics) > len(now.diagnostics) or not proved(own):
@@ -69,20 +69,20 @@ def insert_proof(
     return ""
 
 
-def _counterpart(theorem: ProofContext, before: Snapshot, now: Snapshot) -> TheoremSnapshot | None:
+def _find_counterpart(theorem: ProofContext, before: Snapshot, now: Snapshot) -> TheoremSnapshot | None:
     """The same theorem in another version of the module; None if its statement changed or it is ambiguous.
 
     Unnamed theorems with equal statements are matched by position, unless one was added or removed.
     """
     assert isinstance(theorem.unit, TheoremUnit)
-    old, new = [*_same_theorems(theorem, before)], [*_same_theorems(theorem, now)]
+    old, new = [*_list_same_theorems(theorem, before)], [*_list_same_theorems(theorem, now)]
     if theorem.unit.name is None and len(old) != len(new):
         return None
     place = next((n for n, t in enumerate(old) if t.id == theorem.id), None)
     return new[place] if place is not None and place < len(new) else None
 
 
-def _same_theorems(theorem: ProofContext, snapshot: Snapshot) -> Iterator[TheoremSnapshot]:
+def _list_same_theorems(theorem: ProofContext, snapshot: Snapshot) -> Iterator[TheoremSnapshot]:
     """List the theorems in ``snapshot`` with the same name (or no name) and statement as ``theorem``."""
     for other in snapshot.theorems.values():
         one, unit = theorem.unit, other.context.unit

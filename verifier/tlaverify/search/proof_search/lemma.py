@@ -19,7 +19,7 @@ class HornClause:
     conclusions: tuple[Term, ...]
 
 
-def lemma_of(statement: Term | Sequent) -> HornClause | None:
+def read_lemma(statement: Term | Sequent) -> HornClause | None:
     """The theorem as a lemma; None if it declares operators or has a nested ASSUME/PROVE as an assumption."""
     variables: dict[Symbol, Term] = {}
     premises: list[Term] = []

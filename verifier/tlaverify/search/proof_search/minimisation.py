@@ -18,7 +18,7 @@ from tlaverify.search.engine.effort import Effort
 from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
-from tlaverify.search.proof_search.shapes import terms_assumed
+from tlaverify.search.proof_search.shapes import list_assumed_terms
 from tlaverify.solvers.schedule.result import Result
 
 LEAF_SHARE: Final = 0.05
@@ -65,14 +65,14 @@ class _FoundLeaf(ShrinkingLeaf[Addition]):
 
     def __init__(self, enough: SufficientPremises, effort: Effort, history: CitationHistory) -> None:
         super().__init__(enough.bare, effort)
-        self.kept = _without_unused_definitions(enough.bare, enough.selection)
+        self.kept = _drop_unused_definitions(enough.bare, enough.selection)
         self._history: Final = history
 
     def propose_removals(self) -> Iterator[list[Addition]]:
-        for droppable in (_other_actions(self.obligation, self.kept), self._history.unused):
+        for droppable in (_find_other_actions(self.obligation, self.kept), self._history.unused):
             if likely := [addition for addition in self.kept if addition in droppable]:
                 yield likely
-        needed = self._history.needed | _assumed_actions(self.obligation, self.kept)
+        needed = self._history.needed | _find_assumed_actions(self.obligation, self.kept)
         for kind in (Hypothesis, Symbol):  # a dropped fact may take definitions with it
             doubtful = [a for a in self.kept if isinstance(a, kind) and a not in needed]
             yield from bisect(doubtful, lambda: self.kept)
@@ -81,10 +81,10 @@ class _FoundLeaf(ShrinkingLeaf[Addition]):
         return with_additions(self.obligation, [a for a in self.kept if a not in citations])
 
     def accept(self, citations: Collection[Addition], result: Result) -> None:
-        self.kept = _without_unused_definitions(self.obligation, [a for a in self.kept if a not in citations])
+        self.kept = _drop_unused_definitions(self.obligation, [a for a in self.kept if a not in citations])
 
 
-def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+def _find_other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
     """If a cited step is an action (a CASE), return the actions that no cited step or goal mentions."""
     steps = [a.statement for a in selection if isinstance(a, Hypothesis) and a.name.startswith("<")]
     cases = [t for t in terms_of(steps) if level_of(t, bare.definitions) is Level.ACTION]
@@ -93,7 +93,7 @@ def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addit
     return {a for a in actions if a not in own}
 
 
-def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+def _find_assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
     """Return the actions of an assumed ``[Next]_vars``, unless a fact describes their effect.
 
     An unexpanded action may change any variable, so a query without its definition cannot succeed.
@@ -102,11 +102,11 @@ def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Add
     if any(level_of(t, bare.definitions) is Level.ACTION for t in terms_of(facts)):
         return set()
     premises = conjuncts(bare.goal.args[0]) if is_builtin(bare.goal, "=>") else ()
-    steps = [t.args[0] for t in (*premises, *terms_assumed(bare)) if is_builtin(t, "[]_")]
+    steps = [t.args[0] for t in (*premises, *list_assumed_terms(bare)) if is_builtin(t, "[]_")]
     return {s for t in steps for s in symbols_in(t, bare.definitions) if s.level is Level.ACTION}
 
 
-def _without_unused_definitions(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
+def _drop_unused_definitions(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
     """Drop the definitions that neither the obligation nor the selected facts use."""
     facts = [a for a in selection if isinstance(a, Hypothesis)]
     near, far, _ = definitions_around(with_additions(bare, facts))

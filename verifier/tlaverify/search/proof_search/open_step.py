@@ -8,7 +8,7 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.proof_search.facts import citable_facts
+from tlaverify.search.proof_search.facts import list_citable_facts
 from tlaverify.search.proof_search.find import find_proof
 from tlaverify.search.proof_search.prover import BudgetedProver
 
@@ -38,7 +38,7 @@ def prove_step(
 
 def _find_doubtful_places(program: Program, theorem: ProofContext, unproved: Set[str]) -> Iterator[Place]:
     library = {m.source.path for m in program.modules.values() if m.library}
-    for fact in citable_facts(theorem.context):
+    for fact in list_citable_facts(theorem.context):
         place = fact.hypothesis.place
         if place is None or fact.hypothesis.assumed or place.path in library:
             continue

@@ -26,8 +26,8 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.proof_search.facts import Citable, heads_of, relevant, symbols_in
-from tlaverify.search.proof_search.shapes import enclosing_assumptions
+from tlaverify.search.proof_search.facts import Citable, collect_symbols, find_heads, select_relevant
+from tlaverify.search.proof_search.shapes import list_enclosing_assumptions
 
 Selection: TypeAlias = tuple[Addition, ...]
 
@@ -36,7 +36,7 @@ _LARGE_SELECTION: Final = 12
 """Number of facts in the large selections.  Each quantified fact slows the solver down."""
 
 
-def distinct(selections: Iterable[Selection]) -> list[Selection]:
+def drop_repeated(selections: Iterable[Selection]) -> list[Selection]:
     """The selections without repetitions; the order of premises does not matter."""
     found: dict[frozenset[Addition], Selection] = {}
     for selection in selections:
@@ -44,7 +44,7 @@ def distinct(selections: Iterable[Selection]) -> list[Selection]:
     return list(found.values())
 
 
-def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
+def select_helpful_steps(obligation: Obligation) -> list[Hypothesis]:
     """Select the earlier steps that may help: steps about the same case and, for a QED, its siblings.
 
     A QED also gets the facts with a theorem's name, because a step that restates a theorem takes that name.
@@ -64,14 +64,14 @@ def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
     ]
 
 
-def without_other_conjuncts(obligation: Obligation, own: Sequence[Hypothesis]) -> list[Hypothesis]:
+def drop_other_conjuncts(obligation: Obligation, own: Sequence[Hypothesis]) -> list[Hypothesis]:
     """If the goal is primed and not a QED, drop the steps with a primed statement: they are seldom needed."""
     if obligation.step.endswith("QED") or not is_builtin(obligation.goal, "'"):
         return list(own)
     return [h for h in own if not is_builtin(h.statement, "'")]
 
 
-def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Iterator[Selection]:
+def list_first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Iterator[Selection]:
     """Selections for a QED, which combines earlier steps, and for a SUFFICES, which restates its goal.
 
     Definitions are expanded, starting from the goal and from ``[Next]_vars``, until the symbols of the steps
@@ -85,23 +85,25 @@ def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Itera
     if not steps or not obligation.step.endswith("QED"):
         return
     definitions = obligation.definitions
-    mentioned = symbols_in([h.statement for h in steps])
-    case = [h for h in enclosing_assumptions(obligation) if h in own]
-    assumed = terms_of(h.statement for h in (*facts_without_next(obligation, own), *case))
-    met = symbols_in([obligation.goal, *(t for t in assumed if level_of(t, definitions) is Level.ACTION)])
+    mentioned = collect_symbols([h.statement for h in steps])
+    case = [h for h in list_enclosing_assumptions(obligation) if h in own]
+    assumed = terms_of(h.statement for h in (*select_facts_without_next(obligation, own), *case))
+    met = collect_symbols(
+        [obligation.goal, *(t for t in assumed if level_of(t, definitions) is Level.ACTION)]
+    )
     opened: dict[Symbol, frozenset[Symbol]] = {}
     while new := [d for d in definitions if d in met and d not in mentioned and d not in opened]:
-        opened |= {d: symbols_in([definitions[d].body]) for d in new}
+        opened |= {d: collect_symbols([definitions[d].body]) for d in new}
         met = frozenset(s for d in new for s in opened[d])
-    leading = _leading_to(mentioned, opened) or [d for d in opened if d.level is Level.ACTION]
-    steps = [*(h for h in case if not symbols_in([h.statement]).isdisjoint(leading)), *steps]
+    leading = _find_leading_to(mentioned, opened) or [d for d in opened if d.level is Level.ACTION]
+    steps = [*(h for h in case if not collect_symbols([h.statement]).isdisjoint(leading)), *steps]
     constants = (d for d in definitions if d.level is Level.CONSTANT and (d in opened or d in mentioned))
     yield (*steps, *leading)
     yield (*steps, *dict.fromkeys((*leading, *constants)))
     yield (*steps, *opened)
 
 
-def _leading_to(mentioned: Set[Symbol], opened: Mapping[Symbol, Set[Symbol]]) -> list[Symbol]:
+def _find_leading_to(mentioned: Set[Symbol], opened: Mapping[Symbol, Set[Symbol]]) -> list[Symbol]:
     """The definitions whose expansion leads to one of the operators in ``mentioned``."""
     mentioned = {s for s in mentioned if s.kind is Kind.DEFINED and s.level > Level.CONSTANT}
     leading: set[Symbol] = set()
@@ -110,7 +112,7 @@ def _leading_to(mentioned: Set[Symbol], opened: Mapping[Symbol, Set[Symbol]]) ->
     return [d for d in opened if d in leading]
 
 
-def temporal_selections(
+def list_temporal_selections(
     obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis]
 ) -> Iterator[Selection]:
     """Selections for propositional temporal logic, where only definitions of temporal formulas matter."""
@@ -118,26 +120,28 @@ def temporal_selections(
     others = [f for f in facts if f.level in (Level.STATE, Level.ACTION) and not f.schema]
     near, far, _ = definitions_around(obligation)
     bodies = [obligation.definitions[d].body for d in (*near, *far) if d.level is Level.TEMPORAL]
-    mentioned = symbols_in([obligation.goal, *bodies])
+    mentioned = collect_symbols([obligation.goal, *bodies])
     same = tuple(  # temporal facts whose temporal symbols all occur in the goal or the nearby definitions
         f.hypothesis
         for f in facts
         if f.level is Level.TEMPORAL and all(s in mentioned for s in f.symbols if s.level is Level.TEMPORAL)
     )
-    lemmas = tuple(f.hypothesis for f in relevant(others, mentioned, _LARGE_SELECTION))
+    lemmas = tuple(f.hypothesis for f in select_relevant(others, mentioned, _LARGE_SELECTION))
     for cited in dict.fromkeys(((), same, temporal, (*temporal, *lemmas))):
         whole = replace(obligation, hypotheses=(*own, *cited, *obligation.hypotheses))
         near, far, _ = definitions_around(whole)
         yield (*own, *cited, *(d for d in (*near, *far) if d.level is Level.TEMPORAL))
 
 
-def selections(
+def list_selections(
     obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], likely: list[Selection]
 ) -> Iterator[Selection]:
     """Yield selections of premises in the order to try them. The best also go to the front of ``likely``."""
-    given = facts_without_next(obligation, own)
+    given = select_facts_without_next(obligation, own)
     statements = [obligation.goal, *(h.statement for h in (*given, *own))]
-    local = symbols_in([obligation.goal]) & obligation.visible  # for example, the predicate of an induction
+    local = (
+        collect_symbols([obligation.goal]) & obligation.visible
+    )  # for example, the predicate of an induction
     statements += [obligation.definitions[d].body for d in local if d in obligation.definitions]
     near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *given)))
     whole_text = (*near, *far)
@@ -148,17 +152,17 @@ def selections(
     yield (*own, *near)
     yield (*own, *whole_text, *assumed)
     yield (*own, *every, *assumed)
-    in_assumptions = _constant_definitions(obligation, assumed)
+    in_assumptions = _find_constant_definitions(obligation, assumed)
     if not in_assumptions.keys() <= {*every}:
         yield (*own, *dict.fromkeys((*every, *in_assumptions)), *assumed)
     chosen_by = {d for d in every if _contains_choose(obligation.definitions[d].body)}
     plain = [d for d in every if d not in chosen_by]  # do not expand a CHOOSE: lemmas describe it
     bodies = [obligation.definitions[d].body for d in every]
-    heads = heads_of(obligation.goal)
-    close = relevant(others, symbols_in(statements), _LARGE_SELECTION, heads)
-    wide = relevant(others, symbols_in([*statements, *bodies]), _LARGE_SELECTION, heads)
+    heads = find_heads(obligation.goal)
+    close = select_relevant(others, collect_symbols(statements), _LARGE_SELECTION, heads)
+    wide = select_relevant(others, collect_symbols([*statements, *bodies]), _LARGE_SELECTION, heads)
     library = library_modules()
-    domains = _domains(obligation)
+    domains = _find_domains(obligation)
     mentioned = _find_opaque_symbols(close, obligation)
     # the encoding has axioms for some library operators
     if any(d.scope in library and d in mentioned for d in every):
@@ -187,7 +191,7 @@ def selections(
     yield tuple(own)
 
 
-def _constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
+def _find_constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
     """The definitions without parameters that the assumptions use, like ``Node == Client \\cup Server``."""
     definitions = obligation.definitions
     used = mentions.symbols_in(conjunction(list(terms_of(h.statement for h in assumed))), definitions)
@@ -198,10 +202,12 @@ def _constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis])
     }
 
 
-def facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:
+def select_facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:
     """The usable facts; without ``[Next]_vars`` if an action is assumed, because the action says more."""
     terms = (
-        h.statement for h in enclosing_assumptions(obligation) if h in own and isinstance(h.statement, Term)
+        h.statement
+        for h in list_enclosing_assumptions(obligation)
+        if h in own and isinstance(h.statement, Term)
     )
     if not any(level_of(t, obligation.definitions) is Level.ACTION for t in terms):
         return obligation.hypotheses
@@ -235,12 +241,12 @@ def _has_unrelated_premise(fact: Hypothesis, obligation: Obligation) -> bool:
     if not is_builtin(statement, "=>"):
         return False
     steps = (h for h in obligation.hidden if h.name.startswith("<") and h is not fact)
-    mentioned = symbols_in((obligation.goal, *(h.statement for h in (*obligation.hypotheses, *steps))))
+    mentioned = collect_symbols((obligation.goal, *(h.statement for h in (*obligation.hypotheses, *steps))))
     premises = (p.op for p in conjuncts(statement.args[0]) if isinstance(p, Apply) and not p.args)
     return any(p.kind is Kind.DEFINED and p not in mentioned for p in premises)
 
 
-def _domains(obligation: Obligation) -> frozenset[Symbol]:
+def _find_domains(obligation: Obligation) -> frozenset[Symbol]:
     r"""Return each defined set S in a hypothesis ``c \in S`` about a constant. These rarely need expanding.
 
     Example: ``Procs``, after ``NEW i \in Procs``.

@@ -23,9 +23,9 @@ from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHistory
-from tlaverify.search.proof_search.premise_selection import helpful_steps
+from tlaverify.search.proof_search.premise_selection import select_helpful_steps
 from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver
-from tlaverify.search.proof_search.shapes import implication
+from tlaverify.search.proof_search.shapes import build_implication
 
 OPEN: Final = OpenLeaf()
 
@@ -60,7 +60,7 @@ class Subgoal:
             found.whole if share < LEAF_SHARE and not offered else CitationHistory(self.prover).shorten(found)
         )
 
-    def by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
+    def prove_by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
         """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
         bare = replace(self.obligation, goal=goal, omitted=False, hidden=(), around=())
         near, far, _ = definitions_around(replace(bare, hypotheses=()))
@@ -76,18 +76,18 @@ class Subgoal:
         names = {assume(t, self.obligation.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
         # formulas at the front are dropped first
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
-        found = self.suffices(self._query(given, goal), tuple(order))
+        found = self.suffices(self._build_query(given, goal), tuple(order))
         if found is None:
             return None
         cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
-        return tuple(t for f, t in names.items() if f in found.facts), self.by(cited)
+        return tuple(t for f, t in names.items() if f in found.facts), self.write_by(cited)
 
     def prove_implication(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
         found = self.find_needed(given, offered, goal)
         more, proof = (tuple(offered), OpenLeaf(tried=True)) if found is None else found
-        formula = implication((*more, *given), goal)
-        return replace(self.step("", formula, proof), given=more, formula=formula)
+        formula = build_implication((*more, *given), goal)
+        return replace(self.write_step("", formula, proof), given=more, formula=formula)
 
     @property
     def known(self) -> tuple[Term, ...]:
@@ -104,7 +104,7 @@ class Subgoal:
         query = replace(
             obligation,
             omitted=False,
-            hypotheses=(*helpful_steps(obligation), *known),
+            hypotheses=(*select_helpful_steps(obligation), *known),
             visible=frozenset(worth_expanding(obligation.definitions)),
             hidden=(),
             around=(),
@@ -124,7 +124,7 @@ class Subgoal:
                 hypotheses=(*assumed, *o.hypotheses),
                 visible=frozenset(worth_expanding(o.definitions)),
             )
-            for o in (self._query(given, goal) for goal in goals)
+            for o in (self._build_query(given, goal) for goal in goals)
         ]
         proved = self.prover(queries)
         if quickly:
@@ -135,10 +135,10 @@ class Subgoal:
     def follows(self, given: Sequence[Term], goal: Term, share: float) -> bool:
         """Whether citations are found that prove ``given => goal`` within a share of the budget."""
         return isinstance(
-            cite(self._query(given, goal), self.facts, self.prover, (), share), SufficientPremises
+            cite(self._build_query(given, goal), self.facts, self.prover, (), share), SufficientPremises
         )
 
-    def _query(self, given: Sequence[Term], goal: Term) -> Obligation:
+    def _build_query(self, given: Sequence[Term], goal: Term) -> Obligation:
         """The obligation ``given |- goal`` for an arbitrary state or step of any behaviour."""
         obligation = self.obligation
         rigid = tuple(h for h in obligation.hypotheses if h.necessitable)
@@ -147,7 +147,7 @@ class Subgoal:
             obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=()
         )
 
-    def by(self, found: Premises) -> ByProof:
+    def write_by(self, found: Premises) -> ByProof:
         """Build the BY clause for these premises: steps first, then theorems in module order."""
         names = {f.hypothesis: f.name for f in self.facts}
         order = {f.name: n for n, f in enumerate(self.facts, 1)}
@@ -156,7 +156,7 @@ class Subgoal:
         facts = sorted(cited, key=lambda name: order.get(name, 0))
         return ByProof((*facts, *found.pragmas), defs, found.minimal)
 
-    def step(
+    def write_step(
         self, label: object, statement: Term | Sequent, proof: Draft = OPEN, keyword: str = ""
     ) -> DraftStep:
         """A step of a proof of this leaf; ``keyword`` is CASE or SUFFICES."""
@@ -188,11 +188,11 @@ class Subgoal:
         text = Writer(self.obligation.names).formula(named, 2)
         return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN)
 
-    def free(self, name: str) -> str:
+    def pick_name(self, name: str) -> str:
         """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""
-        return free_name(name, self.taken)
+        return free_name(name, self.is_taken)
 
-    def taken(self, name: str) -> bool:
+    def is_taken(self, name: str) -> bool:
         """Whether no new constant may use the name.  It would clash here, or in a quoted assumption."""
         return self._has_meaning(name) or any(name in fact.bound_names for fact in self.facts)
 
@@ -212,6 +212,6 @@ def number_steps(steps: Sequence[DraftStep]) -> list[DraftStep]:
     return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]
 
 
-def with_qed(*steps: DraftStep) -> StepsProof:
+def add_qed(*steps: DraftStep) -> StepsProof:
     """The steps followed by an open QED."""
     return StepsProof((*steps, DraftStep("", "QED", OpenLeaf())))

@@ -74,7 +74,7 @@ class BudgetedProver:
         self.kept = 0.0
 
     @contextmanager
-    def at_most(self, share: float) -> Iterator[None]:
+    def limit_share(self, share: float) -> Iterator[None]:
         """Inside the ``with``, raise OutOfBudget once this share of the whole budget has been spent."""
         kept = self.kept
         self.kept = max(kept, self.budget * (1 - share) - self.spent)
@@ -85,45 +85,50 @@ class BudgetedProver:
 
     def __call__(self, obligations: Sequence[Obligation], effort: Effort = QUICK) -> list[bool]:
         """For each obligation, whether it is proved.  Raises OutOfBudget if the budget is already used up."""
-        return [r.proved for r in self._results(obligations, effort)]
+        return [r.proved for r in self._compute_results(obligations, effort)]
 
     def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
         """Like a call, but returns the results.  Their work includes the fixed cost of a query."""
-        return [replace(r, work=r.work + _QUERY_OVERHEAD_SECONDS) for r in self._results(obligations, effort)]
+        return [
+            replace(r, work=r.work + _QUERY_OVERHEAD_SECONDS)
+            for r in self._compute_results(obligations, effort)
+        ]
 
     def decide(self, obligations: Sequence[Obligation]) -> list[Effort | Refutation | None]:
         """For each obligation, return the effort that proved it, a small counterexample, or None."""
         out: list[Effort | Refutation | None] = []
-        for result in self._results(obligations, LONG, REFUTER):
+        for result in self._compute_results(obligations, LONG, REFUTER):
             found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
-            out.append(found if isinstance(found, Refutation) else _effort_for_similar(result, LONG))
+            out.append(found if isinstance(found, Refutation) else _choose_effort_for_similar(result, LONG))
         return out
 
     def prove(self, obligation: Obligation, effort: Effort) -> Effort | None:
         """Return the effort that proved the obligation (usually less than ``effort``), or None."""
-        return _effort_for_similar(self._results([obligation], effort)[0], effort)
+        return _choose_effort_for_similar(self._compute_results([obligation], effort)[0], effort)
 
-    def by_solver(self, obligation: Obligation) -> Effort | None:
+    def prove_by_solver(self, obligation: Obligation) -> Effort | None:
         """Like ``prove`` with the effort QUICK, but without proofs by the temporal decision procedure."""
-        result = self._results([obligation], QUICK)[0]
+        result = self._compute_results([obligation], QUICK)[0]
         by_rules = result.attempts and is_temporal_encoding(result.attempts[-1].encoding)
-        return None if by_rules else _effort_for_similar(result, QUICK)
+        return None if by_rules else _choose_effort_for_similar(result, QUICK)
 
-    def _results(self, obligations: Sequence[Obligation], effort: Effort, refuter: str = "") -> list[Result]:
+    def _compute_results(
+        self, obligations: Sequence[Obligation], effort: Effort, refuter: str = ""
+    ) -> list[Result]:
         if not obligations:
             return []
         if self.spent >= self.budget - self.kept:
             raise OutOfBudget
         options = replace(effort.apply(self._options), refuter=refuter, trial=True)
-        # A proof with other options would mislead ``_effort_for_similar``.
-        is_new = [self._checker.known(o, options, any_effort=False) is None for o in obligations]
+        # A proof with other options would mislead ``_choose_effort_for_similar``.
+        is_new = [self._checker.recall(o, options, any_effort=False) is None for o in obligations]
         results = self._checker.check(obligations, options, any_effort=False)
         self.spent += _QUERY_OVERHEAD_SECONDS * max(sum(is_new), _CACHED_COST_FRACTION)
         self.spent += sum(result.work for result in compress(results, is_new))
         return results
 
 
-def _effort_for_similar(result: Result, effort: Effort) -> Effort | None:
+def _choose_effort_for_similar(result: Result, effort: Effort) -> Effort | None:
     """The effort for similar obligations: the encoding that succeeded, and a multiple of the work it took."""
     if not result.proved:
         return None

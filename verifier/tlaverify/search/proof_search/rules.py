@@ -34,14 +34,14 @@ _RULES: Final = {
 """Maps each module to one of its theorems and to the operators that suggest its use."""
 
 
-def missing_rules(theorem: ProofContext) -> tuple[str, ...]:
+def list_missing_rules(theorem: ProofContext) -> tuple[str, ...]:
     """The modules whose induction rules may help to prove the theorem, but are not in scope there."""
     assert isinstance(theorem.unit, TheoremUnit)
     statement = theorem.unit.statement
     terms, definitions = list(terms_of((statement,))), theorem.context.definitions
-    mentioned = {n for t in terms for n in _operators(t)}
+    mentioned = {n for t in terms for n in _list_operators(t)}
     if any(level_of(t, definitions) is not Level.CONSTANT for t in terms):
-        inside = {n for t in reached(terms, definitions) for n in _operators(t)}
+        inside = {n for t in reached(terms, definitions) for n in _list_operators(t)}
         state = all(level_of(t, definitions) <= Level.STATE for t in terms)
         if inside.isdisjoint(("Nat",) if state else ("~>", "<>")):
             return ()
@@ -53,7 +53,7 @@ def missing_rules(theorem: ProofContext) -> tuple[str, ...]:
     )
 
 
-def _operators(term: Term) -> Iterator[str]:
+def _list_operators(term: Term) -> Iterator[str]:
     """The built-in and defined operators in a term."""
     for t in subterms(term):
         if isinstance(t, Apply) and t.op.kind in (Kind.BUILTIN, Kind.DEFINED):
@@ -80,7 +80,7 @@ def extend_theorem(
     return next((c for c in proof_contexts(module) if c.id == theorem.id), None)
 
 
-def cited_modules(draft: Draft, theorem: ProofContext, names: Sequence[str]) -> tuple[str, ...]:
+def list_cited_modules(draft: Draft, theorem: ProofContext, names: Sequence[str]) -> tuple[str, ...]:
     """Select the library modules in ``names`` that the theorem's module must extend for this proof."""
     leaf_proofs = (leaf for _, leaf in leaves(draft, theorem.id) if isinstance(leaf, ByProof))
     cited = dict.fromkeys(name for leaf in leaf_proofs for name in (*leaf.facts, *leaf.definitions))

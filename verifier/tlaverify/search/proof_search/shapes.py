@@ -47,7 +47,7 @@ class TemporalGoal:
     always: tuple[Term, ...]
     other: tuple[Term, ...]
 
-    def initially(self, definitions: Definitions) -> tuple[Term, ...]:
+    def list_initial_premises(self, definitions: Definitions) -> tuple[Term, ...]:
         """The premises that are state predicates: they hold in the initial state."""
         return tuple(t for t in self.given if level_of(t, definitions) is Level.STATE)
 
@@ -60,39 +60,39 @@ class TemporalGoal:
 
 def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -> TemporalGoal:
     """Take the goal of ``hypotheses |- goal`` apart."""
-    given, conclusion = _premises(goal, definitions)
+    given, conclusion = _split_premises(goal, definitions)
     always: list[Term] = []
     other: list[Term] = []
-    for part in temporal_parts(conclusion, definitions):
+    for part in list_temporal_parts(conclusion, definitions):
         inner = part.args[0] if is_builtin(part, "[]") else None
         if inner is not None and level_of(inner, definitions) is not Level.TEMPORAL:
             always.append(inner)
         else:
             other.append(part)
-    parts = dict.fromkeys(p for g in (*hypotheses, *given) for p in temporal_parts(g, definitions))
+    parts = dict.fromkeys(p for g in (*hypotheses, *given) for p in list_temporal_parts(g, definitions))
     return TemporalGoal(given, tuple(parts), tuple(always), tuple(other))
 
 
-def _premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], Term]:
+def _split_premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], Term]:
     """Split ``a /\\ b => c`` into ``(a, b)`` and ``c``; definitions of temporal formulas are expanded."""
     shown = _unfold_if_temporal(goal, definitions)
     if is_builtin(shown, "=>"):
-        more, conclusion = _premises(shown.args[1], definitions)
+        more, conclusion = _split_premises(shown.args[1], definitions)
         return (*conjuncts(shown.args[0]), *more), conclusion
     return (), goal
 
 
-def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
+def list_temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
     """The conjuncts of a formula; definitions of temporal formulas are expanded to find them."""
     shown = _unfold_if_temporal(term, definitions)
     if is_builtin(shown, "/\\"):
         for part in shown.args:
-            yield from temporal_parts(part, definitions)
+            yield from list_temporal_parts(part, definitions)
     else:
         yield shown
 
 
-def fair_step(condition: Apply) -> Apply:
+def state_fair_step(condition: Apply) -> Apply:
     """``<<A>>_v`` for ``WF_v(A)`` or ``SF_v(A)``."""
     subscript, action = condition.args
     return builtin("<<>>_", action, subscript)
@@ -103,7 +103,7 @@ def _unfold_if_temporal(term: Term, definitions: Definitions) -> Term:
     return unfold_head(term, definitions) if temporal else term
 
 
-def head_unfolded(term: Term, definitions: Definitions) -> Term:
+def expose_head(term: Term, definitions: Definitions) -> Term:
     """Expand the definitions at the top of a term, and push a prime there inwards by one operator.
 
     Inv'   becomes   TypeOK' /\\ Safe'
@@ -121,9 +121,9 @@ def head_unfolded(term: Term, definitions: Definitions) -> Term:
     return term
 
 
-def existential(formula: Term, definitions: Definitions) -> Bind | None:
+def match_existential(formula: Term, definitions: Definitions) -> Bind | None:
     r"""Rewrite an existential or ``v \in {e : x \in S}`` as ``\E x \in S : P``; else None."""
-    shown = head_unfolded(formula, definitions)
+    shown = expose_head(formula, definitions)
     image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
         shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
@@ -135,7 +135,7 @@ def existential(formula: Term, definitions: Definitions) -> Bind | None:
 _LOGIC = CONNECTIVES | {"IF"}
 
 
-def goal_as_sequent(
+def open_goal(
     goal: Term, definitions: Definitions, taken: Callable[[str], bool], primed: bool = True
 ) -> Sequent:
     """Move the universal quantifiers and premises of a goal into its ASSUME.
@@ -148,15 +148,15 @@ def goal_as_sequent(
     context: list[New | Term | Sequent] = []
     used: set[str] = set()
     while True:
-        shown = head_unfolded(goal, definitions) if primed or not is_builtin(goal, "'") else goal
+        shown = expose_head(goal, definitions) if primed or not is_builtin(goal, "'") else goal
         if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
-            new, goal = open_bind(shown, lambda s: _constant(s, taken, used))
+            new, goal = open_bind(shown, lambda s: _declare_constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)
         elif is_builtin(shown, "=>"):
             context.extend(conjuncts(shown.args[0]))
             goal = shown.args[1]
         elif is_builtin(shown, "~"):
-            denied = head_unfolded(shown.args[0], definitions)
+            denied = expose_head(shown.args[0], definitions)
             if not isinstance(denied, Bind) or denied.binder is not Binder.EXISTS:
                 context.extend(conjuncts(shown.args[0]))
                 return Sequent(tuple(context), builtin("FALSE"))
@@ -165,32 +165,32 @@ def goal_as_sequent(
             return Sequent(tuple(context), goal)
 
 
-def _constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str]) -> Symbol:
+def _declare_constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str]) -> Symbol:
     """A new constant named after a bound variable; its name is added to ``used``."""
     name = free_name(symbol.name.split("$")[0], lambda n: n in used or taken(n))
     used.add(name)
     return Symbol(name, Kind.CONSTANT, scope="draft")
 
 
-def implication(given: Sequence[Term], conclusion: Term) -> Term:
+def build_implication(given: Sequence[Term], conclusion: Term) -> Term:
     """``a /\\ b => c``."""
     return builtin("=>", conjunction(given), conclusion) if given else conclusion
 
 
-def terms_assumed(obligation: Obligation) -> tuple[Term, ...]:
+def list_assumed_terms(obligation: Obligation) -> tuple[Term, ...]:
     """The usable facts that are formulas."""
     return tuple(h.statement for h in obligation.hypotheses if isinstance(h.statement, Term))
 
 
-def enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
+def list_enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
     """The assumptions of the enclosing steps: ``Send(p)`` inside the proof of ``CASE Send(p)``."""
     return [h for h in obligation.hidden if h.name in obligation.step.split("!")]
 
 
-def assumed_action(obligation: Obligation) -> Apply | None:
+def find_assumed_action(obligation: Obligation) -> Apply | None:
     """The action that the innermost enclosing case assumes."""
     found = None
-    for t in (h.statement for h in enclosing_assumptions(obligation)):
+    for t in (h.statement for h in list_enclosing_assumptions(obligation)):
         if isinstance(t, Apply) and t.op.kind is Kind.DEFINED:
             found = t if level_of(t, obligation.definitions) is Level.ACTION else found
     return found
@@ -205,9 +205,9 @@ def needs_induction(obligation: Obligation) -> bool:
     numbers = isinstance(goal, Bind) and is_builtin_of(goal.bounds[0].domain, ("Nat", ".."))
     if "<" in obligation.step and not numbers:
         return False
-    shown = head_unfolded(obligation.goal, obligation.definitions)
+    shown = expose_head(obligation.goal, obligation.definitions)
     domains = [b.domain for b in shown.bounds] if isinstance(shown, Bind) else []
-    domains += [t.args[1] for t in terms_assumed(obligation) if is_builtin(t, "\\in")]
+    domains += [t.args[1] for t in list_assumed_terms(obligation) if is_builtin(t, "\\in")]
     if not any(d is not None and is_builtin_of(d, ("Nat", "Seq", "SUBSET", "..")) for d in domains):
         return False
     used = symbols_in(shown, obligation.definitions)

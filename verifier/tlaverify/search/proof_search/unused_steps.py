@@ -11,11 +11,11 @@ from dataclasses import replace
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
 
 
-def without_unused_steps(draft: Draft, level: int) -> Draft:
+def drop_unused_steps(draft: Draft, level: int) -> Draft:
     """Remove the uncited steps from a proof at ``level``. Steps are kept if an open step may need them."""
     if not isinstance(draft, StepsProof):
         return draft
-    steps = [replace(s, proof=s.proof and without_unused_steps(s.proof, level + 1)) for s in draft.steps]
+    steps = [replace(s, proof=s.proof and drop_unused_steps(s.proof, level + 1)) for s in draft.steps]
     if any(isinstance(leaf, OpenLeaf) for _, leaf in leaves(draft, "")):
         return StepsProof(tuple(steps))
     kept: list[DraftStep] = []

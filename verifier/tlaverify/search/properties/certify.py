@@ -30,9 +30,9 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
     Raises NotSearched if the text of the proof is invalid, and KeyboardInterrupt.
     """
     first = _check(plan, checker, _FIRST_EFFORT)
-    plan = _without_failed(plan, (r for r in first.unproved if not is_cut_short(r)))
+    plan = _drop_failed(plan, (r for r in first.unproved if not is_cut_short(r)))
     checked = _check(plan, checker)
-    if (shorter := _without_failed(plan, checked.unproved)).exact != plan.exact:
+    if (shorter := _drop_failed(plan, checked.unproved)).exact != plan.exact:
         plan, checked = shorter, _check(shorter, checker)
     open_steps = [result.step for result in checked.unproved]
     if checked.is_nearly_proved and (proofs := prove_open_steps(checked.module, open_steps, checker.prover)):
@@ -47,7 +47,7 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
     return plan, checked
 
 
-def _without_failed(plan: PropertyPlan, results: Iterable[Result]) -> PropertyPlan:
+def _drop_failed(plan: PropertyPlan, results: Iterable[Result]) -> PropertyPlan:
     """Drop the ``exact`` theorems to which the results belong."""
     failed = {r.step.split("!")[1] for r in results}
     optional = build_property_proof(plan)[1]
@@ -64,7 +64,10 @@ def prove_as_theorem(
     empty = ModelGraph(problem.system, checker).propose(problem)
     outline, writer = empty.outline, ProofWriter(empty, formula)
     claim = ModuleUnit(
-        "THEOREM", writer.name("Holds"), f"{empty.scope.specification} => {writer.operand(formula)}", OBVIOUS
+        "THEOREM",
+        writer.name("Holds"),
+        f"{empty.scope.specification} => {writer.print_operand(formula)}",
+        OBVIOUS,
     )
     rules = ["NaturalsInduction"] if problem.system.module.scope.lookup("Nat") else []
     module = ProofModule(outline.name, (*outline.extends, *rules), (*outline.assumptions.values(), claim))

@@ -27,7 +27,7 @@ from tlaverify.obligations.one_point import eliminate_all
 from tlaverify.search.properties.parts import FALSE, TRUE, for_some
 
 
-def guard_of(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def extract_guard(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     r"""The action without its primed conjuncts. Each step of the action begins in a state with this guard.
 
     pc = "a" /\ IF x = 0 THEN ~lock /\ lock' ELSE UNCHANGED lock    gives    pc = "a" /\ (x = 0 => ~lock)
@@ -36,29 +36,29 @@ def guard_of(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
         return action
     term = unfold_head(action, definitions)
     if is_builtin(term, "<<>>_"):
-        return guard_of(term.args[0], definitions)
+        return extract_guard(term.args[0], definitions)
     if is_builtin(term, "/\\"):
-        parts = [p for a in term.args for p in conjuncts(guard_of(a, definitions)) if p != TRUE]
+        parts = [p for a in term.args for p in conjuncts(extract_guard(a, definitions)) if p != TRUE]
         return FALSE if FALSE in parts else conjunction(parts)
     if is_builtin(term, "\\/"):
-        parts = [guard_of(a, definitions) for a in term.args]
+        parts = [extract_guard(a, definitions) for a in term.args]
         return TRUE if TRUE in parts else disjunction([p for p in dict.fromkeys(parts) if p != FALSE])
     if is_builtin_of(term, ("IF", "CASE")):
         tests, arms = list(term.args[:-1:2]), list(term.args[1::2])
         if len(term.args) % 2:
             tests, arms = [*tests, negation(disjunction(tests))], [*arms, term.args[-1]]
-        guards = zip(tests, (guard_of(arm, definitions) for arm in arms), strict=True)
+        guards = zip(tests, (extract_guard(arm, definitions) for arm in arms), strict=True)
         return conjunction([builtin("=>", test, guard) for test, guard in guards if guard != TRUE])
     if isinstance(term, Bind) and term.binder is Binder.EXISTS:
         bounds, body = open_bind(term)
         if all(b.domain is not None and not mentions_next(b.domain, definitions) for b in bounds):
-            return for_some(bounds, guard_of(body, definitions))
+            return for_some(bounds, extract_guard(body, definitions))
     if is_builtin(term, "\\in") and not mentions_next(term.args[1], definitions):
         return negation(builtin("=", term.args[1], builtin("{}")))
     return TRUE
 
 
-def without_enabled(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def eliminate_enabled(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """An equivalent formula that can be evaluated: without ENABLED, and without its unbounded quantifiers."""
 
     def is_opaque(term: Term) -> bool:

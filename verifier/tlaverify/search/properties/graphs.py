@@ -96,7 +96,7 @@ class StateGraph:
         self, term: Term, given: Values, places: Sequence[tuple[State, ...]], formula: bool = True
     ) -> list[Any]:
         """Evaluate a term in states, or an action in pairs of states; None where it has no value."""
-        instance, free = self.instance, _free(term)
+        instance, free = self.instance, _list_free(term)
         arguments, out = [given[s] for s in free], list[Any]()
         instance.allow(STEPS_PER_STATE * (len(places) + 100), _MAX_SLOW_VALUES)
         with suppress(NotExplored, OutOfSteps, RecursionError):
@@ -111,16 +111,20 @@ class StateGraph:
         instance.allow(None)
         return out + [None] * (len(places) - len(out))
 
-    def truth(self, formula: Term, given: Values) -> Truth:
+    def compute_truth(self, formula: Term, given: Values) -> Truth:
         """Evaluate a state predicate or an action on all steps."""
-        key = formula, *(given[s] for s in _free(formula))
+        key = formula, *(given[s] for s in _list_free(formula))
         if key not in self._truths:
             checkpoint()
             reads = self.instance.reads(formula)
-            classes = self._alike(reads.now, reads.after)
+            classes = self._group_alike(reads.now, reads.after)
             charge(Operation.TRANSITION, len(classes))
             found = list(
-                zip(self._on_steps(formula, given, [step for step, _ in classes]), classes, strict=True)
+                zip(
+                    self._compute_on_steps(formula, given, [step for step, _ in classes]),
+                    classes,
+                    strict=True,
+                )
             )
             true, false = (
                 sum(bits for value, (_, bits) in found if value is wanted) for wanted in (True, False)
@@ -128,7 +132,9 @@ class StateGraph:
             self._truths[key] = Truth(true, false)
         return self._truths[key]
 
-    def _on_steps(self, formula: Term, given: Values, steps: Sequence[tuple[State, State]]) -> list[Any]:
+    def _compute_on_steps(
+        self, formula: Term, given: Values, steps: Sequence[tuple[State, State]]
+    ) -> list[Any]:
         """Evaluate ``P'`` and ``e' <= e`` with the code for P and e, because compiling takes time."""
         if is_builtin(formula, "'"):
             return self.evaluate(formula.args[0], given, [step[1:] for step in steps])
@@ -141,12 +147,12 @@ class StateGraph:
                 return list(map(compare, values[1::2], values[::2]))
         return self.evaluate(formula, given, steps)
 
-    def _alike(
+    def _group_alike(
         self, now: frozenset[Symbol], after: frozenset[Symbol]
     ) -> list[tuple[tuple[State, State], int]]:
         """The classes of steps that agree on these variables, each as one of its steps and a bit vector."""
         if (now, after) not in self._classes:
-            before, later = self._projection(now), self._projection(after)
+            before, later = self._project(now), self._project(after)
             bits: dict[tuple[int, int], int] = {}
             for i, (source, target) in enumerate(self.steps):
                 key = before[source], later[target]
@@ -154,7 +160,7 @@ class StateGraph:
             self._classes[now, after] = [((self.states[s], self.states[t]), b) for (s, t), b in bits.items()]
         return self._classes[now, after]
 
-    def _projection(self, variables: frozenset[Symbol]) -> list[int]:
+    def _project(self, variables: frozenset[Symbol]) -> list[int]:
         """For each state, the index of the first one that agrees with it on these variables."""
         if variables not in self._projections:
             columns = [i for i, v in enumerate(self.instance.system.variables) if v in variables]
@@ -164,19 +170,19 @@ class StateGraph:
             ]
         return self._projections[variables]
 
-    def rows(self, bounds: Sequence[Bound], given: Values) -> Iterator[Values]:
+    def list_rows(self, bounds: Sequence[Bound], given: Values) -> Iterator[Values]:
         """Extend ``given`` by values of the bound variables. Raises NotExplored."""
         if not bounds:
             yield given
             return
         bound, instance = bounds[0], self.instance
         assert bound.domain is not None
-        free = _free(bound.domain)
+        free = _list_free(bound.domain)
         for value in instance.call(instance.members(bound.domain, free), (), *(given[s] for s in free)):
-            yield from self.rows(bounds[1:], {**given, bound.symbol: value})
+            yield from self.list_rows(bounds[1:], {**given, bound.symbol: value})
 
 
-def small_graphs(system: TransitionSystem) -> list[StateGraph]:
+def explore_small_graphs(system: TransitionSystem) -> list[StateGraph]:
     """The graphs of instances of growing size, up to the first large one. Raises NotExplored."""
     graphs: list[StateGraph] = []
     for size in _SIZES:
@@ -213,13 +219,13 @@ class StepTable:
     def of(cls, graphs: Iterable[StateGraph]) -> StepTable:
         return cls((graph, {}, 0) for graph in graphs)
 
-    def under(self, bounds: tuple[Bound, ...]) -> StepTable:
+    def extend(self, bounds: tuple[Bound, ...]) -> StepTable:
         """The table with more variables. Raises NotExplored if a domain cannot be enumerated."""
         if bounds not in self._children:
             self._children[bounds] = StepTable(
                 (graph, row, start)
                 for graph, values, start, _ in self._cells
-                for row in islice(graph.rows(bounds, values), _MAX_ROWS)
+                for row in islice(graph.list_rows(bounds, values), _MAX_ROWS)
             )
         return self._children[bounds]
 
@@ -233,7 +239,7 @@ class StepTable:
 
     def holds(self, formula: Term) -> bool:
         """Whether the formula is true on all steps."""
-        return self.truth(formula).true == self.every
+        return self.compute_truth(formula).true == self.every
 
     def holds_initially(self, formula: Term) -> bool:
         """Whether the formula is true in the first state of each graph. This is a cheap test."""
@@ -242,41 +248,43 @@ class StepTable:
     def is_enabled(self, guard: Term, action: Term) -> bool:
         """Whether the action has a step from each expanded state that satisfies the guard."""
         for graph, values, _, _ in self._cells:
-            taken = f"{graph.truth(action, values).true:0{len(graph.steps)}b}"[::-1]
+            taken = f"{graph.compute_truth(action, values).true:0{len(graph.steps)}b}"[::-1]
             sources = {source for (source, _), bit in zip(graph.steps, taken, strict=True) if bit == "1"}
-            false = graph.truth(guard, values).false
+            false = graph.compute_truth(guard, values).false
             if any(not false >> i & 1 for i in graph.expanded - sources):
                 return False
         return True
 
-    def truth(self, formula: Term) -> Truth:
+    def compute_truth(self, formula: Term) -> Truth:
         """Evaluate a state predicate or an action. The connectives follow Kleene's three-valued logic."""
         if is_builtin(formula, "~"):
-            return self.truth(formula.args[0]).negated
+            return self.compute_truth(formula.args[0]).negated
         if is_builtin(formula, "/\\"):
-            return self._all(map(self.truth, formula.args))
+            return self._conjoin(map(self.compute_truth, formula.args))
         if is_builtin(formula, "\\/"):
-            return self._all(self.truth(a).negated for a in formula.args).negated
+            return self._conjoin(self.compute_truth(a).negated for a in formula.args).negated
         if is_builtin(formula, "=>"):
-            return self._all((self.truth(formula.args[0]), self.truth(formula.args[1]).negated)).negated
+            return self._conjoin(
+                (self.compute_truth(formula.args[0]), self.compute_truth(formula.args[1]).negated)
+            ).negated
         if is_builtin(formula, "<=>"):
-            a, b = map(self.truth, formula.args)
+            a, b = map(self.compute_truth, formula.args)
             return Truth(a.true & b.true | a.false & b.false, a.true & b.false | a.false & b.true)
         if is_builtin(formula, "'") and is_builtin_of(inner := formula.args[0], ("~", "/\\")):
-            return self.truth(builtin(inner.op.name, *(builtin("'", a) for a in inner.args)))
+            return self.compute_truth(builtin(inner.op.name, *(builtin("'", a) for a in inner.args)))
         if formula not in self._truths:
-            own = [(graph.truth(formula, values), at) for graph, values, at, _ in self._cells]
+            own = [(graph.compute_truth(formula, values), at) for graph, values, at, _ in self._cells]
             self._truths[formula] = Truth(
                 sum(t.true << at for t, at in own), sum(t.false << at for t, at in own)
             )
         return self._truths[formula]
 
-    def _all(self, parts: Iterable[Truth]) -> Truth:
+    def _conjoin(self, parts: Iterable[Truth]) -> Truth:
         true, false = self.every, 0
         for part in parts:
             true, false = true & part.true, false | part.false
         return Truth(true, false)
 
 
-def _free(term: Term) -> list[Symbol]:
+def _list_free(term: Term) -> list[Symbol]:
     return sorted(term.free, key=lambda s: s.name)

@@ -34,7 +34,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.shapes import fair_step
+from tlaverify.search.proof_search.shapes import state_fair_step
 
 TRUE: Final = builtin("TRUE")
 FALSE: Final = builtin("FALSE")
@@ -58,7 +58,7 @@ class FairAction:
     formula: Term
     source: Term
 
-    def instances(self, variables: tuple[Bound, ...]) -> Iterator[FairAction]:
+    def list_instances(self, variables: tuple[Bound, ...]) -> Iterator[FairAction]:
         """The condition for these variables in place of the bound ones, where the domains are the same."""
         rows = product(*([v for v in variables if v.domain == b.domain] for b in self.bounds))
         for row in rows if self.bounds else ():
@@ -128,13 +128,13 @@ class Variables:
         self._scope = system.module.scope.names
         self.names: Final[list[str]] = []
 
-    def new(self, name: str) -> Symbol:
+    def declare(self, name: str) -> Symbol:
         name = free_name(name.partition("$")[0], lambda n: n in self._scope or n in self.names)
         self.names.append(name)
         return fresh(name)
 
     def open(self, term: Bind) -> tuple[tuple[Bound, ...], Term]:
-        return open_bind(term, lambda symbol: self.new(symbol.name))
+        return open_bind(term, lambda symbol: self.declare(symbol.name))
 
 
 @dataclass
@@ -155,82 +155,84 @@ class TemporalReader:
     def __init__(self, system: TransitionSystem, variables: Variables) -> None:
         self._system, self._variables = system, variables
 
-    def parts(
+    def list_parts(
         self, term: Term, bounds: tuple[Bound, ...] = (), given: tuple[Term, ...] = ()
     ) -> Iterator[PropertyPart]:
         """The parts of ``given => term``."""
-        head = self._head(term)
-        inner = self._head(head.args[0]) if is_builtin(head, "[]") else None
+        head = self._unfold_head(term)
+        inner = self._unfold_head(head.args[0]) if is_builtin(head, "[]") else None
         if is_builtin(head, "/\\") and self._is_temporal(head):
             for part in head.args:
-                yield from self.parts(part, bounds, given)
+                yield from self.list_parts(part, bounds, given)
         elif is_builtin(head, "=>") and self._is_temporal(head.args[1]):
-            yield from self.parts(head.args[1], bounds, (*given, head.args[0]))
-        elif (opened := self._universal(head)) is not None:
-            yield from self.parts(opened[1], (*bounds, *opened[0]), given)
-        elif inner is not None and (opened := self._universal(inner)) is not None:
-            yield from self.parts(builtin("[]", opened[1]), (*bounds, *opened[0]), given)
+            yield from self.list_parts(head.args[1], bounds, (*given, head.args[0]))
+        elif (opened := self._open_universal(head)) is not None:
+            yield from self.list_parts(opened[1], (*bounds, *opened[0]), given)
+        elif inner is not None and (opened := self._open_universal(inner)) is not None:
+            yield from self.list_parts(builtin("[]", opened[1]), (*bounds, *opened[0]), given)
         elif is_builtin(inner, "/\\") and self._is_temporal(inner):
             for part in inner.args:
-                yield from self.parts(builtin("[]", part), bounds, given)
+                yield from self.list_parts(builtin("[]", part), bounds, given)
         else:
             formula = builtin("=>", conjunction(given), head) if given else head
-            yield PropertyPart(bounds, formula, self._safety(head, given) or self._liveness(formula))
+            yield PropertyPart(
+                bounds, formula, self._read_safety(head, given) or self._read_liveness(formula)
+            )
 
-    def fairness(self, source: Term) -> Iterator[FairAction]:
+    def list_fairness(self, source: Term) -> Iterator[FairAction]:
         """The fairness conditions that a formula implies."""
 
         def read(term: Term, bounds: tuple[Bound, ...]) -> Iterator[FairAction]:
-            head = self._head(term)
+            head = self._unfold_head(term)
             if is_builtin(head, "/\\"):
                 for part in head.args:
                     yield from read(part, bounds)
-            elif (opened := self._universal(head)) is not None:
+            elif (opened := self._open_universal(head)) is not None:
                 yield from read(opened[1], (*bounds, *opened[0]))
-            elif (found := self._condition(head)) is not None:
+            elif (found := self._read_condition(head)) is not None:
                 used = {s for t in (head, *(b.domain for b in bounds if b.domain)) for s in t.free}
                 if all(b.symbol in used for b in bounds):
                     yield FairAction(bounds, *found, head, source)
 
         return read(source, ())
 
-    def _condition(self, term: Term) -> tuple[Term, Term, bool] | None:
+    def _read_condition(self, term: Term) -> tuple[Term, Term, bool] | None:
         """The fields ``enabled``, ``taken`` and ``strong`` of a single fairness condition."""
         if is_builtin_of(term, ("WF_", "SF_")):
-            step = fair_step(term)
+            step = state_fair_step(term)
             return builtin("ENABLED", step), step, is_builtin(term, "SF_")
-        if (again := self._under(term, True, "[]", "<>")) is not None:
+        if (again := self._match_under(term, True, "[]", "<>")) is not None:
             return (
                 (TRUE, again, False)
-                if self._level(again) is Level.ACTION
+                if self._find_level(again) is Level.ACTION
                 else (negation(again), FALSE, False)
             )
         if is_builtin_of(term, ("\\/", "=>")) and len(term.args) == 2:  # an INSTANCE spells out WF and SF
-            taken, positive = self._under(term.args[1], True, "[]", "<>"), is_builtin(term, "\\/")
+            taken, positive = self._match_under(term.args[1], True, "[]", "<>"), is_builtin(term, "\\/")
             for strong, operators in ((False, ("[]", "<>")), (True, ("<>", "[]"))):
-                idle = self._under(term.args[0], positive, *operators)
-                if taken is not None and idle is not None and self._level(idle) <= Level.STATE:
+                idle = self._match_under(term.args[0], positive, *operators)
+                if taken is not None and idle is not None and self._find_level(idle) <= Level.STATE:
                     return negation(idle), taken, strong
         return None
 
-    def _safety(self, term: Term, given: tuple[Term, ...]) -> Initially | Always | None:
-        constant = [g for g in given if self._level(g) is Level.CONSTANT]
+    def _read_safety(self, term: Term, given: tuple[Term, ...]) -> Initially | Always | None:
+        constant = [g for g in given if self._find_level(g) is Level.CONSTANT]
 
-        def guarded(formula: Term) -> Term:
+        def add_guard(formula: Term) -> Term:
             return builtin("=>", conjunction(constant), formula) if constant else formula
 
         if not self._is_temporal(term):
-            return Initially(guarded(term))
-        if (formula := self._under(term, True, "[]")) is not None:
-            initial = [g for g in given if self._level(g) is Level.STATE]
-            return Always(guarded(formula), conjunction([self._system.init, *initial]) if initial else TRUE)
-        inner = self._head(term.args[0]) if is_builtin(term, "[]") else None
-        if is_builtin(inner, "=>") and self._level(inner.args[0]) <= Level.STATE:
-            formula = self._under(inner.args[1], True, "[]")
-            return None if formula is None else Always(guarded(formula), inner.args[0])
+            return Initially(add_guard(term))
+        if (formula := self._match_under(term, True, "[]")) is not None:
+            initial = [g for g in given if self._find_level(g) is Level.STATE]
+            return Always(add_guard(formula), conjunction([self._system.init, *initial]) if initial else TRUE)
+        inner = self._unfold_head(term.args[0]) if is_builtin(term, "[]") else None
+        if is_builtin(inner, "=>") and self._find_level(inner.args[0]) <= Level.STATE:
+            formula = self._match_under(inner.args[1], True, "[]")
+            return None if formula is None else Always(add_guard(formula), inner.args[0])
         return None
 
-    def _liveness(self, formula: Term) -> Liveness:
+    def _read_liveness(self, formula: Term) -> Liveness:
         found = _Violation()
         self._assume(formula, False, found, False)
         trigger = found.trigger if found.moved else [self._system.init, *found.trigger]
@@ -239,8 +241,8 @@ class TemporalReader:
 
     def _assume(self, term: Term, positive: bool, found: _Violation, moved: bool) -> None:
         """Add consequences of the formula, or of its negation. ``moved``: it holds at the trigger."""
-        signed, term = term if positive else negation(term), self._head(term)
-        if (level := self._level(term)) is Level.CONSTANT:
+        signed, term = term if positive else negation(term), self._unfold_head(term)
+        if (level := self._find_level(term)) is Level.CONSTANT:
             found.pending.append(signed)
         elif level is Level.STATE:
             if moved == found.moved:
@@ -257,16 +259,16 @@ class TemporalReader:
             spelled = builtin("[]", builtin("=>", term.args[0], builtin("<>", term.args[1])))
             self._assume(spelled, positive, found, moved)
         elif is_builtin_of(term, ("WF_", "SF_")) and not positive:
-            step = fair_step(term)
+            step = state_fair_step(term)
             outer, inner = ("<>", "[]") if is_builtin(term, "WF_") else ("[]", "<>")
             self._assume(builtin(outer, builtin(inner, builtin("ENABLED", step))), True, found, moved)
             self._assume(builtin("[]", builtin("<>", step)), False, found, moved)
-        elif fair := list(self.fairness(signed)):
+        elif fair := list(self.list_fairness(signed)):
             found.fair += fair
-        elif (formula := self._under(term, positive, "<>", "[]")) is not None:
+        elif (formula := self._match_under(term, positive, "<>", "[]")) is not None:
             found.later.append((formula, signed))
-        elif (formula := self._under(term, positive, "[]")) is not None:
-            if self._level(formula) <= Level.STATE:
+        elif (formula := self._match_under(term, positive, "[]")) is not None:
+            if self._find_level(formula) <= Level.STATE:
                 found.pending.append(formula)
             else:
                 found.later.append((formula, builtin("<>", signed)))
@@ -275,34 +277,36 @@ class TemporalReader:
             found.moved, found.trigger = True, []
             self._assume(term.args[0], positive, found, True)
 
-    def _under(self, term: Term, positive: bool, *operators: str) -> Term | None:
+    def _match_under(self, term: Term, positive: bool, *operators: str) -> Term | None:
         """F if the formula, or its negation, is these operators applied to a non-temporal F."""
         if not operators:
             if self._is_temporal(term):
                 return None
             return term if positive else negation(term)
-        head = self._head(term)
+        head = self._unfold_head(term)
         if is_builtin(head, "~"):
-            return self._under(head.args[0], not positive, *operators)
+            return self._match_under(head.args[0], not positive, *operators)
         written = operators[0] if positive else {"[]": "<>", "<>": "[]"}[operators[0]]
         if is_builtin(head, written):
-            return self._under(head.args[0], positive, *operators[1:])
+            return self._match_under(head.args[0], positive, *operators[1:])
         commutes = Binder.FORALL if written == "[]" else Binder.EXISTS
         if isinstance(head, Bind) and head.binder is commutes and len(operators) == 1:
             bounds, body = open_bind(head)
-            if (inner := self._under(body, positive, *operators)) is not None:
+            if (inner := self._match_under(body, positive, *operators)) is not None:
                 whole = bind(commutes, bounds, inner if positive else negation(inner))
                 return whole if positive else negation(whole)
         return None
 
-    def _universal(self, term: Term) -> tuple[tuple[Bound, ...], Term] | None:
+    def _open_universal(self, term: Term) -> tuple[tuple[Bound, ...], Term] | None:
         """Open a universal quantifier with constant domains around a temporal formula."""
         if not isinstance(term, Bind) or term.binder is not Binder.FORALL or not self._is_temporal(term):
             return None
-        constant = all(b.domain is not None and self._level(b.domain) is Level.CONSTANT for b in term.bounds)
+        constant = all(
+            b.domain is not None and self._find_level(b.domain) is Level.CONSTANT for b in term.bounds
+        )
         return self._variables.open(term) if constant else None
 
-    def _head(self, term: Term) -> Term:
+    def _unfold_head(self, term: Term) -> Term:
         """Unfold the definitions at the top of a temporal formula, and spell out ``\\A p \\in {0, 1}``."""
         if not self._is_temporal(term):
             return term
@@ -311,17 +315,20 @@ class TemporalReader:
             return head
         (first, *rest), body = open_bind(head)
         inner = for_all(tuple(rest), body)
-        each = [substitute(inner, {first.symbol: element}) for element in listed(first.domain, self._system)]
-        return self._head(conjunction(each)) if each else head
+        each = [
+            substitute(inner, {first.symbol: element})
+            for element in list_elements(first.domain, self._system)
+        ]
+        return self._unfold_head(conjunction(each)) if each else head
 
-    def _level(self, term: Term) -> Level:
+    def _find_level(self, term: Term) -> Level:
         return level_of(term, self._system.definitions)
 
     def _is_temporal(self, term: Term) -> bool:
-        return self._level(term) is Level.TEMPORAL
+        return self._find_level(term) is Level.TEMPORAL
 
 
-def listed(domain: Term | None, system: TransitionSystem) -> tuple[Term, ...]:
+def list_elements(domain: Term | None, system: TransitionSystem) -> tuple[Term, ...]:
     """The elements of a set, if its definition lists a few constants.
 
     The types then have a part for each element, such as ``pc[0]``, and none for a variable.
@@ -349,5 +356,5 @@ def implies(premises: list[Term] | tuple[Term, ...], conclusion: Term) -> Term:
     return builtin("=>", conjunction(given), conclusion) if given else conclusion
 
 
-def primed(term: Term) -> Apply:
+def prime(term: Term) -> Apply:
     return builtin("'", term)

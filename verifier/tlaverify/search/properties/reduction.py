@@ -29,7 +29,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.infer.grammar.choices import choose_extremum
-from tlaverify.search.properties.enabling import without_enabled
+from tlaverify.search.properties.enabling import eliminate_enabled
 from tlaverify.search.properties.graphs import StateGraph, StepTable
 from tlaverify.search.properties.parts import (
     TRUE,
@@ -43,11 +43,11 @@ from tlaverify.search.properties.parts import (
     for_all,
     for_some,
     implies,
-    primed,
+    prime,
 )
 from tlaverify.search.properties.ranking.learner import RankingLearner
 from tlaverify.search.properties.ranking.rules import Helpful, Ranking, Shrinking, needs_finite_bounds
-from tlaverify.search.properties.step_map import MappedAction, step_map
+from tlaverify.search.properties.step_map import MappedAction, map_steps
 from tlaverify.search.properties.vocabulary import RankingVocabulary
 
 
@@ -92,7 +92,7 @@ class Reducer:
         self.graphs: Final = graphs
         self.variables: Final = Variables(system)
         self._reader: Final = TemporalReader(system, self.variables)
-        self.parts: Final = tuple(self._reader.parts(formula))
+        self.parts: Final = tuple(self._reader.list_parts(formula))
         self._learners: Final[dict[tuple[PropertyPart, int], RankingLearner]] = {}
 
     @property
@@ -116,14 +116,14 @@ class Reducer:
     def is_false(self, reduced: Reduced) -> StateGraph | None:
         """A graph in which a premise is false, if there is one."""
         premises = (*reduced.states, *reduced.steps)
-        return next((g for g in self.graphs if any(g.truth(p, {}).false for p in premises)), None)
+        return next((g for g in self.graphs if any(g.compute_truth(p, {}).false for p in premises)), None)
 
     def list_unranked_actions(self, part: PropertyPart) -> tuple[str, ...]:
         """After ``reduce`` has failed for the part: the actions that no measure covers."""
         learner = self._learners.get((part, len(self.graphs)))
         return () if learner is None else learner.list_unranked_actions()
 
-    def missing_fairness(self, part: PropertyPart) -> list[FairAction]:
+    def find_missing_fairness(self, part: PropertyPart) -> list[FairAction]:
         """FairAction conditions for actions of the system with which the part would have a ranking."""
         subscript, weak, strong = self.system.subscript, list[FairAction](), list[FairAction]()
         for action in self.system.actions:
@@ -131,7 +131,7 @@ class Reducer:
             constant = all(d is not None and not variables_in(d, self.system.definitions) for d in domains)
             bounds, formula = (action.parameters, action.formula) if constant else ((), action.closed)
             for operator, found in (("WF_", weak), ("SF_", strong)):
-                found += self._reader.fairness(for_all(bounds, builtin(operator, subscript, formula)))
+                found += self._reader.list_fairness(for_all(bounds, builtin(operator, subscript, formula)))
         for more in (weak, weak + strong):
             if (ranking := self._learn(part, [*self._fairness, *more])) is not None:
                 needed = [
@@ -145,7 +145,7 @@ class Reducer:
                 return needed
         return []
 
-    def holders(self) -> Iterator[Term]:
+    def guess_holders(self) -> Iterator[Term]:
         r"""Conjectures about who keeps a condition true: ``locked => \E p : pc[p] \in {"a", "b"}``.
 
         A waiting process can go on only if some other one will change the condition.
@@ -153,11 +153,11 @@ class Reducer:
         root, vocabulary = StepTable.of(self.graphs), self._vocabulary
         atoms = [p.term for p in vocabulary.predicates if not p.term.free]
         for label, values in vocabulary.labels:
-            for bounds, place in vocabulary.instances(label, root, (), quantified=True):
-                table = root.under(bounds)
-                at = {v: bits for v in values if (bits := table.truth(builtin("=", place, v)).true)}
+            for bounds, place in vocabulary.list_instances(label, root, (), quantified=True):
+                table = root.extend(bounds)
+                at = {v: bits for v in values if (bits := table.compute_truth(builtin("=", place, v)).true)}
                 for condition in (t for atom in atoms for t in (atom, negation(atom))):
-                    holds = root.truth(condition).true
+                    holds = root.compute_truth(condition).true
                     own = [v for v in at if not table.to_parent(at[v]) & ~holds]
                     if 0 < len(own) < len(at) and holds == table.to_parent(sum(at[v] for v in own)):
                         inside = builtin("\\in", place, builtin("{}", *own))
@@ -165,7 +165,7 @@ class Reducer:
 
     @cached_property
     def _fairness(self) -> list[FairAction]:
-        return [fair for source in self.system.fairness for fair in self._reader.fairness(source)]
+        return [fair for source in self.system.fairness for fair in self._reader.list_fairness(source)]
 
     def _learn(self, part: PropertyPart, fairness: Sequence[FairAction]) -> Ranking | None:
         claim, key = part.claim, (part, len(self.graphs))
@@ -175,9 +175,9 @@ class Reducer:
             if key not in self._learners:
                 texts = [*claim.pending, *(f for f, _ in claim.later), *(f.enabled for f in claim.fair)]
                 texts += [t for t in conjuncts(claim.trigger) if t != self.system.init]
-                plain = [for_all(part.bounds, without_enabled(t, self.system.definitions)) for t in texts]
+                plain = [for_all(part.bounds, eliminate_enabled(t, self.system.definitions)) for t in texts]
                 vocabulary = RankingVocabulary(self.system, self._types, plain, self.variables)
-                table = StepTable.of(self.graphs).under(part.bounds)
+                table = StepTable.of(self.graphs).extend(part.bounds)
                 self._learners[key] = RankingLearner(self.system, claim, part.bounds, table, vocabulary)
             return self._learners[key].learn([*fairness, *claim.fair])
         return None
@@ -187,9 +187,9 @@ class Reducer:
         is_action = mentions_next(formula, definitions)
         if claim.trigger != TRUE:
             with suppress(NotExplored):
-                table = StepTable.of(self.graphs).under(part.bounds)
+                table = StepTable.of(self.graphs).extend(part.bounds)
                 for stable in (claim.trigger,) if is_action else (formula, claim.trigger):
-                    stays = builtin("=>", stable, primed(stable))
+                    stays = builtin("=>", stable, prime(stable))
                     if not table.holds(formula) and table.holds(stays):
                         return self._reduce_from_trigger(part, claim, stable)
         whole = (for_all(part.bounds, formula),)
@@ -201,7 +201,7 @@ class Reducer:
         ):
             tables = tuple(self._tabulate_choices(formula))
             return Reduced(part, steps=(implies(tables, whole[0]),), tables=tables)
-        actions = step_map(
+        actions = map_steps(
             self.system, step, self.graphs, [p.term for p in self._vocabulary.predicates if not p.term.free]
         )
         return Reduced(part, steps=tuple(a.premise for a in actions), mapped=actions)
@@ -234,7 +234,7 @@ class Reducer:
 
     def _reduce_from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
         links = [builtin("=>", a, b) for a, b in ((claim.trigger, stable), (stable, claim.formula)) if a != b]
-        premises = [for_all(part.bounds, p) for p in (*links, builtin("=>", stable, primed(stable)))]
+        premises = [for_all(part.bounds, p) for p in (*links, builtin("=>", stable, prime(stable)))]
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
@@ -245,11 +245,11 @@ class Reducer:
         if ranking.kept:
             if not {*ranking.kept} <= {*all_conjuncts(ranking.trigger, definitions)}:
                 states.append(implies([ranking.trigger, pending], kept))
-            given = [facts[0]] if pending == TRUE else [facts[0], primed(pending)]
-            given += [t for step in claim.steps for t in on_step(step, self.system)]
-            steps.append(implies(given, primed(kept)))
+            given = [facts[0]] if pending == TRUE else [facts[0], prime(pending)]
+            given += [t for step in claim.steps for t in state_on_step(step, self.system)]
+            steps.append(implies(given, prime(kept)))
         for number, component in enumerate(ranking.components, 1 + len(ranking.later)):
-            known = [t for fact in facts[:number] for t in on_step(fact, self.system)]
+            known = [t for fact in facts[:number] for t in state_on_step(fact, self.system)]
             steps.append(implies(known, for_all(component.bounds, component.premise)))
         regions = [for_some(c.bounds, c.region) for c in ranking.components if isinstance(c, Helpful)]
         start = [f for f in facts[: 1 + len(ranking.later)] if not mentions_next(f, definitions)]
@@ -266,7 +266,7 @@ class Reducer:
         """
         if len(part.bounds) != 1 or (domain := part.bounds[0].domain) is None:
             return []
-        definitions, table = self.system.definitions, StepTable.of(self.graphs).under(part.bounds)
+        definitions, table = self.system.definitions, StepTable.of(self.graphs).extend(part.bounds)
         pending = bind(Binder.FILTER, part.bounds, conjunction(ranking.pending))
         for helpful in ranking.components:
             if not isinstance(helpful, Helpful) or [b.domain for b in helpful.bounds] != [domain]:
@@ -286,8 +286,8 @@ class Reducer:
         return []
 
 
-def on_step(fact: Term, system: TransitionSystem) -> list[Term]:
+def state_on_step(fact: Term, system: TransitionSystem) -> list[Term]:
     """What a fact that always holds says of one step."""
     if mentions_next(fact, system.definitions):
         return [builtin("[]_", fact, system.subscript)]
-    return [] if fact == TRUE else [fact, primed(fact)]
+    return [] if fact == TRUE else [fact, prime(fact)]

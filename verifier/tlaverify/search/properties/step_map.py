@@ -65,7 +65,7 @@ class MappedAction:
     """The abstract steps that a concrete action implements; none if they are not known.
 
     abstract  the abstract specification's ``[Next]_v``.
-    case      one of the action's ``_subactions`` and its guards, if the targets are only about these steps.
+    case      one of the action's subactions and its guards, if the targets are only about these steps.
     """
 
     action: Action
@@ -79,9 +79,9 @@ class MappedAction:
 
         A case belongs to a large action, whose proof is costly. It may stutter only if it was seen to.
         """
-        stutters = () if self.case else (_stuttering(self.abstract),)
+        stutters = () if self.case else (_make_stuttering(self.abstract),)
         steps = dict.fromkeys(t.formula for t in (*self.targets, *stutters))
-        return self._each_step(disjunction(list(steps)) if self.targets else self.abstract)
+        return self._state_each_step(disjunction(list(steps)) if self.targets else self.abstract)
 
     @property
     def exact(self) -> Term | None:
@@ -89,7 +89,7 @@ class MappedAction:
         conditions = [t.condition for t in self.targets if t.condition is not None]
         if not self.targets or len(conditions) < len(self.targets):
             return None
-        return self._each_step(
+        return self._state_each_step(
             conjunction(
                 [
                     implies([*map(negation, conditions[:i]), conditions[i]], t.formula)
@@ -98,7 +98,7 @@ class MappedAction:
             )
         )
 
-    def _each_step(self, conclusion: Term) -> Term:
+    def _state_each_step(self, conclusion: Term) -> Term:
         step, *guards = self.case or (self.action.formula,)
         return for_all(self.action.parameters, builtin("=>", step, implies(guards, conclusion)))
 
@@ -113,7 +113,7 @@ class _Step(NamedTuple):
         return found
 
 
-def step_map(
+def map_steps(
     system: TransitionSystem, abstract: Apply, graphs: Sequence[StateGraph], predicates: Sequence[Term]
 ) -> tuple[MappedAction, ...]:
     """Map each action of the system to steps of ``abstract``, which has the form ``[Next]_v``.
@@ -123,20 +123,22 @@ def step_map(
     actions = actions_of(system.module, abstract.args[0], system.place)
     mapped = []
     for number, action in enumerate(system.actions):
-        steps = [step for graph in graphs for step in _steps(graph, number)]
-        targets = _targets(action, actions, _stuttering(abstract), steps)
-        conditions = list(islice(dict.fromkeys([*_tests(system, action), *predicates]), _MAX_CONDITIONS))
-        cases = _subactions(system, action) if len(targets) > 1 else []
+        steps = [step for graph in graphs for step in _list_steps(graph, number)]
+        targets = _choose_targets(action, actions, _make_stuttering(abstract), steps)
+        conditions = list(islice(dict.fromkeys([*_list_tests(system, action), *predicates]), _MAX_CONDITIONS))
+        cases = _list_subactions(system, action) if len(targets) > 1 else []
         for case in cases:  # a premise for each is easier to prove, and to read
             own = [step for step in steps if step.satisfies(case[0])]
-            decided = _with_conditions(_targets(action, actions, _stuttering(abstract), own), own, conditions)
+            decided = _add_conditions(
+                _choose_targets(action, actions, _make_stuttering(abstract), own), own, conditions
+            )
             mapped.append(MappedAction(action, decided, abstract, case))
         if not cases:
-            mapped.append(MappedAction(action, _with_conditions(targets, steps, conditions), abstract))
+            mapped.append(MappedAction(action, _add_conditions(targets, steps, conditions), abstract))
     return tuple(mapped)
 
 
-def _subactions(system: TransitionSystem, action: Action) -> list[tuple[Term, ...]]:
+def _list_subactions(system: TransitionSystem, action: Action) -> list[tuple[Term, ...]]:
     r"""The named actions A and B, each with the guard, if the action is ``guard /\ (A \/ B)``."""
     call, definitions = action.formula, system.definitions
     if isinstance(call, Apply) and call.op in definitions and not definitions[call.op].recursive:
@@ -149,12 +151,12 @@ def _subactions(system: TransitionSystem, action: Action) -> list[tuple[Term, ..
     return []
 
 
-def _stuttering(abstract: Apply) -> Target:
+def _make_stuttering(abstract: Apply) -> Target:
     unchanged = builtin("UNCHANGED", abstract.args[1])
     return Target(None, unchanged, unchanged)
 
 
-def _steps(graph: StateGraph, number: int) -> Iterator[_Step]:
+def _list_steps(graph: StateGraph, number: int) -> Iterator[_Step]:
     action, own = graph.instance.system.actions[number], graph.actions[number]
     for source, target in (graph.steps[i] for i in own[:: len(own) // _MAX_STEPS + 1]):
         states = graph.states[source], graph.states[target]
@@ -165,7 +167,7 @@ def _steps(graph: StateGraph, number: int) -> Iterator[_Step]:
                 )
 
 
-def _targets(
+def _choose_targets(
     action: Action, abstract: Sequence[Action], stuttering: Target, steps: list[_Step]
 ) -> list[Target]:
     """Few targets that cover all steps; none if some step is not covered."""
@@ -177,7 +179,7 @@ def _targets(
             return []
         covered = {a: [s for s in left if s.satisfies(a.closed)] for a in candidates}
         best = max(candidates, key=lambda a: len(covered[a]))
-        targets.append(_with_arguments(action, best, covered[best]))
+        targets.append(_pass_arguments(action, best, covered[best]))
         done = set(map(id, covered[best]))
         left = [s for s in left if id(s) not in done]
     if not all(any(s.satisfies(t.formula) for t in targets) for s in steps):
@@ -185,7 +187,7 @@ def _targets(
     return targets
 
 
-def _with_arguments(action: Action, abstract: Action, steps: Sequence[_Step]) -> Target:
+def _pass_arguments(action: Action, abstract: Action, steps: Sequence[_Step]) -> Target:
     """Pass as many parameters of the concrete action as possible to the abstract one."""
     if any(b.domain is None for b in abstract.parameters):
         return Target(abstract, abstract.closed, abstract.formula)
@@ -208,7 +210,7 @@ def _with_arguments(action: Action, abstract: Action, steps: Sequence[_Step]) ->
     return Target(abstract, abstract.closed, abstract.closed)
 
 
-def _tests(system: TransitionSystem, action: Action) -> Iterator[Term]:
+def _list_tests(system: TransitionSystem, action: Action) -> Iterator[Term]:
     """The state predicates in an action that mention no variables other than its parameters."""
     definitions, own = system.definitions, {b.symbol for b in action.parameters}
 
@@ -223,19 +225,19 @@ def _tests(system: TransitionSystem, action: Action) -> Iterator[Term]:
             yield test
 
 
-def _with_conditions(targets: list[Target], steps: list[_Step], tests: Sequence[Term]) -> tuple[Target, ...]:
+def _add_conditions(targets: list[Target], steps: list[_Step], tests: Sequence[Term]) -> tuple[Target, ...]:
     """Build a decision list greedily. The targets keep no conditions if the tests do not tell them apart.
 
     Source: R. Rivest, "Learning decision lists" (1987).
     """
 
-    def true_on(formula: Term) -> set[int]:
+    def select_steps(formula: Term) -> set[int]:
         return {i for i, step in enumerate(steps) if step.satisfies(formula)}
 
     if len(targets) < 2:
         return tuple(replace(t, condition=TRUE) for t in targets)
-    implements = {target: true_on(target.formula) for target in targets}
-    literals = {t: true_on(t) for test in tests for t in (test, negation(test))}
+    implements = {target: select_steps(target.formula) for target in targets}
+    literals = {t: select_steps(t) for test in tests for t in (test, negation(test))}
     decided: list[Target] = []
     left = set(range(len(steps)))
     while len(decided) <= len(targets):

@@ -16,8 +16,8 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar.from_types import formulas_about, formulas_of_text
-from tlaverify.search.infer.problem.atoms import Template, normal
+from tlaverify.search.infer.grammar.from_types import describe_part, propose_from_text
+from tlaverify.search.infer.problem.atoms import Template, normalise
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.properties.graphs import StepTable
 from tlaverify.search.properties.parts import Variables, for_some
@@ -36,7 +36,7 @@ _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
 
 
 class RankingVocabulary:
-    """Terms about the states of a system. A ``Template`` is instantiated for a table with ``instances``.
+    """Terms about the states of a system. A ``Template`` is instantiated for a table with ``list_instances``.
 
     types  a constant set for each typed variable.
     texts  state predicates of the property.
@@ -51,11 +51,13 @@ class RankingVocabulary:
     ) -> None:
         self._system, self._types, self._texts, self._variables = system, types, texts, variables
         self._structure: Final = TypeStructure(system.definitions)
-        self._parts: Final = [(p, self._structure.unfolded(t)) for p, t in self._structure.state_parts(types)]
+        self._parts: Final = [
+            (p, self._structure.unfold(t)) for p, t in self._structure.list_state_parts(types)
+        ]
         self._bounds: Final[dict[tuple[Term, int], Bound]] = {}
         self._fits: Final[dict[tuple[StepTable, Symbol, Term], bool]] = {}
 
-    def instances(
+    def list_instances(
         self, template: Template, table: StepTable, given: Sequence[Bound], quantified: bool = False
     ) -> Iterator[tuple[tuple[Bound, ...], Term]]:
         """Replace the template's parameters by those variables of the table whose values fit.
@@ -74,18 +76,18 @@ class RankingVocabulary:
             kept = [b for b, chosen in zip(used, row, strict=True) if chosen is None]
             if bool(kept) != quantified or len(kept) > _MAX_BOUNDS:
                 continue
-            bounds = {b: self._bound(b, i) for i, b in enumerate(kept)}
+            bounds = {b: self._get_bound(b, i) for i, b in enumerate(kept)}
             values = {
                 b.symbol: ref((chosen or bounds[b]).symbol) for b, chosen in zip(used, row, strict=True)
             }
             with suppress(NotExplored):
-                table.under(tuple(bounds.values()))
+                table.extend(tuple(bounds.values()))
                 yield tuple(bounds.values()), substitute(template.term, values)
 
     @cached_property
     def predicates(self) -> list[Template]:
         """The atoms of the text, then those of the types, then those that are hard for solvers."""
-        typed = (f for part, type_ in self._parts for f in formulas_about(self._structure, part, type_))
+        typed = (f for part, type_ in self._parts for f in describe_part(self._structure, part, type_))
         numbers = {part.term for part, type_ in self._parts if self._structure.is_number(type_)}
         ordered = (
             Template(builtin("<", *f.term.args), f.parameters)
@@ -111,7 +113,7 @@ class RankingVocabulary:
     @cached_property
     def labels(self) -> list[tuple[Template, list[Term]]]:
         """The parts of the state whose types enumerate values, such as ``pc[p]``, with these values."""
-        members = ((p, [m for m, own in self._structure.members(t) if not own]) for p, t in self._parts)
+        members = ((p, [m for m, own in self._structure.list_members(t) if not own]) for p, t in self._parts)
         return [
             (part, values) for part, values in members if len(values) > 1 and builtin("TRUE") not in values
         ]
@@ -135,7 +137,7 @@ class RankingVocabulary:
         constants: list[Term] = [ref(c) for c in self._system.constants if not c.arity]
         constants += sorted(numerals_in(self._system, [self._system.next]), key=lambda n: n.value)[-1:]
         for x in own:
-            number, bounds = self._structure.variable(builtin("Int"))
+            number, bounds = self._structure.make_variable(builtin("Int"))
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
             pairs += [(x.term, c, x.parameters) for c in constants]
         pairs += [(x.term, y.term, (*x.parameters, *y.parameters)) for x, y in permutations(own, 2)]
@@ -177,10 +179,10 @@ class RankingVocabulary:
         out = []
         for part, type_ in self._parts:
             if is_builtin(type_, "Seq"):
-                whole = self._structure.members(type_.args[0])
+                whole = self._structure.list_members(type_.args[0])
                 found = [Template(builtin("=", ref(ELEMENT), form), bounds) for form, bounds in whole]
-                for field, own in self._structure.parts(ref(ELEMENT), type_.args[0]):
-                    found += formulas_about(self._structure, field, own)
+                for field, own in self._structure.list_parts(ref(ELEMENT), type_.args[0]):
+                    found += describe_part(self._structure, field, own)
                 found += self._find_head_predicates(part.term)
                 out.append(
                     (
@@ -210,7 +212,7 @@ class RankingVocabulary:
     @cached_property
     def _written(self) -> list[Template]:
         return _drop_duplicates(
-            formulas_of_text(self._system, (*self._texts, self._system.next), self._types)
+            propose_from_text(self._system, (*self._texts, self._system.next), self._types)
         )
 
     def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
@@ -226,11 +228,11 @@ class RankingVocabulary:
         assert parameter.domain is not None
         return not any(s.name in _INFINITE for s in symbols_in(parameter.domain, self._system.definitions))
 
-    def _bound(self, parameter: Bound, number: int) -> Bound:
+    def _get_bound(self, parameter: Bound, number: int) -> Bound:
         """The same variable for all parameters with this domain, so that their terms share a table."""
         assert parameter.domain is not None
         if (key := (parameter.domain, number)) not in self._bounds:
-            self._bounds[key] = Bound(self._variables.new("qr"[number]), parameter.domain)
+            self._bounds[key] = Bound(self._variables.declare("qr"[number]), parameter.domain)
         return self._bounds[key]
 
 
@@ -239,4 +241,4 @@ def _subtract(a: Term, b: Term) -> Term:
 
 
 def _drop_duplicates(templates: Iterable[Template]) -> list[Template]:
-    return list({normal(t): t for t in templates}.values())[:_MAX_TEMPLATES]
+    return list({normalise(t): t for t in templates}.values())[:_MAX_TEMPLATES]

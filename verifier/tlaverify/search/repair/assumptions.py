@@ -9,11 +9,11 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.term import free_name
 from tlaverify.language.syntax import ast
 from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
-def with_assumptions(
+def insert_assumptions(
     bench: Workbench, version: Version, formulas: Sequence[str]
 ) -> tuple[Version, list[str]]:
     """The module with an ASSUME for each new formula above its first theorem, and their names.
@@ -38,12 +38,14 @@ def with_assumptions(
     return version, names
 
 
-def without_unused(bench: Workbench, version: Version, names: Sequence[str]) -> Version:
+def remove_unused(bench: Workbench, version: Version, names: Sequence[str]) -> Version:
     """Remove those of the named assumptions that nothing cites, and list the others."""
     if not names:
         return version
-    units = named_units(version.editor.tree)
-    cited = used_by(names_in(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem))), units)
+    units = index_units(version.editor.tree)
+    cited = reach_names(
+        collect_names(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem))), units
+    )
     edits = (version.editor.remove(units[name]) for name in names if name not in cited)
     added = (f"added {version.editor.source(units[name])}, as asked" for name in names if name in cited)
     return bench.edit(version, edits, *added)

@@ -16,16 +16,16 @@ from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.read import read_system, specifications
 from tlaverify.models.systems.system import Action
-from tlaverify.search.repair.citations import hidden_below
+from tlaverify.search.repair.citations import list_hidden_below
 from tlaverify.search.repair.statements import (
-    goal_of,
-    last_named,
-    names_in,
-    new_labels,
-    premises,
+    collect_names,
+    find_last_named,
+    generate_new_labels,
+    get_goal,
+    get_statement,
+    list_premises,
+    list_substeps,
     relabel_steps,
-    statement_of,
-    substeps,
 )
 from tlaverify.search.repair.workbench import Version, Workbench
 
@@ -35,11 +35,11 @@ _MAX_MODELS: Final = 2
 
 def add_cases(bench: Workbench, version: Version) -> Version:
     """Give each failing QED over actions the steps that it lacks, in the style of their siblings."""
-    actions, done = _actions(version), set[tuple[str, str]]()
+    actions, done = _find_actions(version), set[tuple[str, str]]()
     while True:
         missing = (
             (qed, action)
-            for qed in bench.suspects(version)
+            for qed in bench.list_suspects(version)
             if qed.step.endswith("QED") and not qed.refused
             for action in _find_uncovered(version, qed, actions)
             if (qed.step, action.name) not in done
@@ -47,10 +47,10 @@ def add_cases(bench: Workbench, version: Version) -> Version:
         if (found := next(missing, None)) is None:
             return version
         done.add((found[0].step, found[1].name))
-        version = _with_case(bench, version, *found, actions) or version
+        version = _add_case(bench, version, *found, actions) or version
 
 
-def _actions(version: Version) -> dict[str, Action]:
+def _find_actions(version: Version) -> dict[str, Action]:
     """The actions of the module's specifications that occur once in their next-state relation.
 
     Those of instances are left out, because steps name them by a path.
@@ -63,56 +63,58 @@ def _actions(version: Version) -> dict[str, Action]:
     return found
 
 
-def _cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dict[str, ast.Step]:
+def _find_cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dict[str, ast.Step]:
     """The siblings of the QED that assume one action each, by the action's name."""
     parent = version.nodes.get(qed.step.rpartition("!")[0])
     steps = (
-        s for s in (substeps(parent) if parent else ()) if s.id.label and not isinstance(s.body, ast.Suffices)
+        s
+        for s in (list_substeps(parent) if parent else ())
+        if s.id.label and not isinstance(s.body, ast.Suffices)
     )
-    assumed = ((names_in(*premises(step)) & actions.keys(), step) for step in steps)
+    assumed = ((collect_names(*list_premises(step)) & actions.keys(), step) for step in steps)
     return {names.pop(): step for names, step in assumed if len(names) == 1}
 
 
 def _find_uncovered(version: Version, qed: Obligation, actions: dict[str, Action]) -> list[Action]:
-    if not _cases(version, qed, actions):
+    if not _find_cases(version, qed, actions):
         return []
-    siblings = substeps(version.nodes[qed.step.rpartition("!")[0]])
-    covered = names_in(*(s.body for s in siblings))
+    siblings = list_substeps(version.nodes[qed.step.rpartition("!")[0]])
+    covered = collect_names(*(s.body for s in siblings))
     hidden = (s.name for s in definitions_around(qed)[0])
     return [actions[name] for name in hidden if name in actions and name not in covered]
 
 
-def _with_case(
+def _add_case(
     bench: Workbench, version: Version, qed: Obligation, action: Action, actions: dict[str, Action]
 ) -> Version | None:
     parent, last = qed.step.rpartition("!")[0], version.nodes[qed.step]
-    steps, editor = substeps(version.nodes[parent]), version.editor
+    steps, editor = list_substeps(version.nodes[parent]), version.editor
     if not isinstance(last.proof, ast.By):
         return None
-    label, anchor = next(new_labels(steps)), last_named(steps)
+    label, anchor = next(generate_new_labels(steps)), find_last_named(steps)
     name = f"<{anchor.id.level}>{label}"
     best: tuple[int, Version] | None = None
-    for text in dict.fromkeys(_texts(version, qed, action, actions, label)):
+    for text in dict.fromkeys(_propose_texts(version, qed, action, actions, label)):
         edits = [editor.after(anchor, text), *editor.cite(last.proof, [name], [])]
         trial = bench.edit(version, edits, f"{parent}: added the step {name} for the action {action.name}")
         if trial.succeeds(version):
-            left = len(bench.suspects(trial, f"{parent}!{name}"))
+            left = len(bench.list_suspects(trial, f"{parent}!{name}"))
             best = (left, trial) if best is None or left < best[0] else best
             if not left:
                 break
     return None if best is None else best[1]
 
 
-def _texts(
+def _propose_texts(
     version: Version, qed: Obligation, action: Action, actions: dict[str, Action], label: str
 ) -> Iterator[str]:
     """Texts for the new step: first with a BY, then with copies of the proofs for similar actions."""
-    editor, cases = version.editor, _cases(version, qed, actions)
+    editor, cases = version.editor, _find_cases(version, qed, actions)
 
     def print_action(one: Action) -> str:
         return show(one.closed, ONE_LINE, names=qed.names)
 
-    def similarity(other: str) -> float:
+    def measure_similarity(other: str) -> float:
         bodies = (qed.definitions.get(getattr(a.formula, "op", None)) for a in (action, actions[other]))  # type: ignore[arg-type]
         one, two = (re.findall(r"\w+|\S", show(d.body, ONE_LINE)) if d else [] for d in bodies)
         return SequenceMatcher(None, one, two, autojunk=False).ratio()
@@ -122,7 +124,7 @@ def _texts(
         text = re.sub(rf'(?<![\w".]){other}\b', action.name, editor.source(step))
         return relabel_steps(text, step.id.level, {step.id.label or "": label})
 
-    ranked = sorted(cases, key=similarity, reverse=True)
+    ranked = sorted(cases, key=measure_similarity, reverse=True)
     alike = [
         n
         for n in ranked
@@ -134,26 +136,28 @@ def _texts(
     step = cases[model]
     own = f"<{step.id.level}>{label}"
     cited = step.proof if isinstance(step.proof, ast.By) else ast.By((), ())
-    facts = [editor.source(f) for f in cited.facts if step.id.text not in names_in(f)]
+    facts = [editor.source(f) for f in cited.facts if step.id.text not in collect_names(f)]
     facts = [own, *facts] if isinstance(step.body, ast.CaseStep) or _is_sequent(step) else facts
-    names = [editor.source(d) for d in cited.defs if names_in(d) != {model}]
-    below = hidden_below(qed, [s for s in definitions_around(qed)[0] if s.name == action.name])
+    names = [editor.source(d) for d in cited.defs if collect_names(d) != {model}]
+    below = list_hidden_below(qed, [s for s in definitions_around(qed)[0] if s.name == action.name])
     names = list(dict.fromkeys([*names, *(called(s, qed.names) for s in below)]))
-    statement = _statement(editor, step, model, print_action(action))
+    statement = _adapt_statement(editor, step, model, print_action(action))
     yield f"{own}. {statement}\n  BY {', '.join(facts)} DEF {', '.join(names)}".replace("BY  DEF", "BY DEF")
     yield from (copy(n) for n in [n for n in alike if n not in leaves][:_MAX_MODELS])
 
 
 def _is_sequent(step: ast.Step) -> bool:
-    return isinstance(statement_of(step), ast.AssumeProve)
+    return isinstance(get_statement(step), ast.AssumeProve)
 
 
-def _statement(editor: ModuleEditor, model: ast.Step, other: str, action: str) -> str:
+def _adapt_statement(editor: ModuleEditor, model: ast.Step, other: str, action: str) -> str:
     """The statement of the step ``model``, with ``action`` in place of the action ``other``."""
-    goal = goal_of(model)
+    goal = get_goal(model)
     if goal is None:
         return f"CASE {action}"
-    rest = [p for p in premises(model) if other not in names_in(p) and not isinstance(p, ast.NewDecl)]
+    rest = [
+        p for p in list_premises(model) if other not in collect_names(p) and not isinstance(p, ast.NewDecl)
+    ]
     given, conclusion = [editor.source(p) for p in rest], editor.source(goal)
     if not _is_sequent(model):
         return " /\\ ".join([*given, f"({action})"]) + f" => {conclusion}"

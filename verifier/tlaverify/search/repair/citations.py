@@ -21,7 +21,7 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.printing import called
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
-from tlaverify.search.repair.statements import names_in, substeps
+from tlaverify.search.repair.statements import collect_names, list_substeps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _SHARED: Final = 3
@@ -40,38 +40,38 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
     The steps only have to fail in the first passes: a proof that never names a definition is older than it.
     """
     citations = (n for n in nodes(version.editor.tree) if isinstance(n, ast.By | ast.UseHide))
-    known = names_in(*(d for c in citations for d in c.defs)).difference(new)
+    known = collect_names(*(d for c in citations for d in c.defs)).difference(new)
     found: dict[str, Sequence[Addition]] = {}
-    for obligation in _leaves(version, bench.suspects(version)):
+    for obligation in _select_leaves(version, bench.list_suspects(version)):
         near = [s for s in worth_expanding(definitions_around(obligation)[0]) if s.name not in known]
         stepwise = [s for s in near if s.level is Level.ACTION or s.name in new]
-        lots = (list[Addition](hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
-        if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
+        lots = (list[Addition](list_hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
+        if lot := next((x for x in lots if bench.prove_quickly([with_additions(obligation, x)])[0]), None):
             found[obligation.step] = [*found.get(obligation.step, ()), *lot]
     return _cite_additions(bench, version, found)
 
 
 def add_citations(bench: Workbench, version: Version) -> Version:
     """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step."""
-    suspects = bench.suspects(version)
+    suspects = bench.list_suspects(version)
     omitted = [o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted]
     found: dict[str, Sequence[Addition]] = {}
-    for obligation in _leaves(version, suspects):
+    for obligation in _select_leaves(version, suspects):
         earlier = [lot for lot in found.values() if all(_can_cite(obligation, a) for a in lot)][-1:]
-        if earlier and bench.quickly([with_additions(obligation, earlier[0])])[0]:
+        if earlier and bench.prove_quickly([with_additions(obligation, earlier[0])])[0]:
             found[obligation.step] = [*found.get(obligation.step, ()), *earlier[0]]  # it has the same cause
             continue
-        if (result := bench.result(obligation)).proved:
+        if (result := bench.get_result(obligation)).proved:
             continue
-        unproved = [*bench.suspects(version), *omitted]
+        unproved = [*bench.list_suspects(version), *omitted]
         facts = [h for h in reversed(obligation.unused) if _holds(version, obligation, h, unproved)]
         refuted = isinstance(result.verdict, Refuted)
-        if needed := find_additions(obligation, facts, bench.quickly, refuted):
+        if needed := find_additions(obligation, facts, bench.prove_quickly, refuted):
             found[obligation.step] = [*found.get(obligation.step, ()), *needed]
     return _cite_additions(bench, version, found)
 
 
-def hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symbol]:
+def list_hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symbol]:
     """The definitions, with those that they use and that the obligation does not expand."""
     definitions = obligation.definitions
     used = (s for top in symbols for s in (top, *symbols_in(definitions[top].body, definitions)))
@@ -79,7 +79,7 @@ def hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symb
     return [s for s in dict.fromkeys(worth_expanding(hidden)) if called(s, obligation.names)]
 
 
-def _leaves(version: Version, obligations: Sequence[Obligation]) -> list[Obligation]:
+def _select_leaves(version: Version, obligations: Sequence[Obligation]) -> list[Obligation]:
     """The obligations that can be read and whose proof is a BY or OBVIOUS."""
     readable = (o for o in obligations if not o.refused and o.step in version.nodes)
     return [o for o in readable if isinstance(version.nodes[o.step].proof, ast.By | ast.Obvious)]
@@ -134,8 +134,8 @@ def _cite_additions(bench: Workbench, version: Version, found: _Additions) -> Ve
             where = steps[0] if len(steps) == 1 else f"{theorem}, {len(steps)} steps"
             changes.append(f"{where}: cited {what.strip()}")
         trial = bench.edit(version, edits, *changes)
-        expected = sum(o.step not in found for o in bench.suspects(version))
-        if bench.improves(version, trial) and (not used or len(bench.suspects(trial)) <= expected):
+        expected = sum(o.step not in found for o in bench.list_suspects(version))
+        if bench.improves(version, trial) and (not used or len(bench.list_suspects(trial)) <= expected):
             return trial
     return version
 
@@ -145,7 +145,7 @@ def _use(version: Version, steps: Sequence[str], definitions: Sequence[str]) -> 
     parent = steps[0].rpartition("!")[0]
     while not all(covers(parent, step) for step in steps):
         parent = parent.rpartition("!")[0]
-    first = substeps(version.nodes[parent])[0]
+    first = list_substeps(version.nodes[parent])[0]
     if isinstance(first.body, ast.UseHide) and not first.body.hide:
         return version.editor.cite(first.body, [], definitions)
     return [version.editor.before(first, f"<{first.id.level}> USE DEF {', '.join(definitions)}")]

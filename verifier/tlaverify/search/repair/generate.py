@@ -34,7 +34,7 @@ from tlaverify.search.graph.writer import write_proof
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
-from tlaverify.search.repair.merge import with_theorem, with_units
+from tlaverify.search.repair.merge import append_units, merge_theorem
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -52,7 +52,7 @@ class GeneratedModule:
     roots: Mapping[str, Sequence[str]]
 
 
-def theorem_name(check: str) -> str:
+def name_theorem(check: str) -> str:
     """``MutexHolds`` for ``Mutex``, and ``NoDeadlockHolds`` for ``no deadlock``."""
     words = re.findall(r"\w+", check)
     return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
@@ -96,7 +96,7 @@ def _add_header(bench: Workbench, version: Version, recipe: Recipe) -> Version:
     line = version.editor.offset(2)
     version = bench.edit(version, [Edit(line, line, f"{recipe.comment()}\n")])
     version = _list_in_header(bench, version, UNPROVED, sorted(recipe.unproved))
-    return _list_in_header(bench, version, THEOREMS, _theorem_names(version))
+    return _list_in_header(bench, version, THEOREMS, _list_theorem_names(version))
 
 
 def write_single_proof(
@@ -142,7 +142,7 @@ def _write_from_graph(
     recipe  None for a repair, which looks for the property among the conjuncts of the invariant.
     """
     checks = sorted(proofs, key=lambda name: proofs[name].temporal is not None)  # the invariants come first
-    named = [(theorem_name(name), proofs[name]) for name in checks]
+    named = [(name_theorem(name), proofs[name]) for name in checks]
     for attempt in proofs.values():
         bench.learn(attempt.checked.obligations, attempt.checked.results)
     for restate, shorten in ((True, True), (False, True), (False, False)):
@@ -187,7 +187,7 @@ def _append_proofs(bench: Workbench, proofs: Mapping[str, ProofAttempt]) -> Vers
     version = bench.read(proofs[first].checked.text)
     for name in others:
         if version.readable:
-            version = bench.read(with_units(version, proofs[name].checked.text, theorem_name(name)))
+            version = bench.read(append_units(version, proofs[name].checked.text, name_theorem(name)))
     return version
 
 
@@ -200,20 +200,20 @@ def _proves_all(
     assumed = tuple(formula for attempt in proofs.values() for _, formula in attempt.assumptions)
     questions = [replace(_state_conjecture(report, name), assumptions=assumed) for name in proofs]
     for name, asked in zip(proofs, questions, strict=True):
-        likely_first = sorted(version.module.theorems, key=lambda t: t.id != theorem_name(name))
+        likely_first = sorted(version.module.theorems, key=lambda t: t.id != name_theorem(name))
         if all(mismatch(asked, version.module, theorem.statement) for theorem in likely_first):
             return False
-    if not all(bench.result(obligation).proved for obligation in bench.suspects(version)):
+    if not all(bench.get_result(obligation).proved for obligation in bench.list_suspects(version)):
         return False
     # This audits the citations of all theorems, and compares the last one again.
-    results = [bench.result(obligation) for obligation in version.obligations]
+    results = [bench.get_result(obligation) for obligation in version.obligations]
     certificates = (
         certify_module(asked, version.snapshot, results, bench.prover) for asked in reversed(questions)
     )
     return any(certificate.objection is None for certificate in certificates)
 
 
-def _theorem_names(version: Version) -> list[str]:
+def _list_theorem_names(version: Version) -> list[str]:
     return [u.name for u in version.editor.tree.units if isinstance(u, ast.Theorem) and u.name]
 
 
@@ -221,23 +221,25 @@ def add_theorem(
     bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
 ) -> Version:
     """Add the last theorem of the module ``proof`` to a generated module, under this name."""
-    larger, before = _with_theorem(bench, version, name, proof, protected), _theorem_names(version)
-    return _list_in_header(bench, larger, THEOREMS, (n for n in _theorem_names(larger) if n not in before))
+    larger, before = _insert_theorem(bench, version, name, proof, protected), _list_theorem_names(version)
+    return _list_in_header(
+        bench, larger, THEOREMS, (n for n in _list_theorem_names(larger) if n not in before)
+    )
 
 
-def _with_theorem(
+def _insert_theorem(
     bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
 ) -> Version:
-    text, added = with_theorem(version, proof, name, protected)
+    text, added = merge_theorem(version, proof, name, protected)
     changes = [f"added the theorem {name}"]
-    lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if theorem_name(lemma) != name)
+    lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if name_theorem(lemma) != name)
     shared = bench.read(text, (*version.changes, *changes, *lemmas))
     if shared.succeeds(version):
         mended = expand_new_definitions(bench, shared, added)
-        mended = add_citations(bench, mended) if bench.suspects(mended) else mended
-        if len(bench.failures(mended)) <= len(bench.failures(version)):
+        mended = add_citations(bench, mended) if bench.list_suspects(mended) else mended
+        if len(bench.list_failures(mended)) <= len(bench.list_failures(version)):
             return Version(mended.text, mended.snapshot, shared.changes)
-    return bench.read(with_units(version, proof, name), (*version.changes, *changes))
+    return bench.read(append_units(version, proof, name), (*version.changes, *changes))
 
 
 def has_theorem_of(version: Version, proof: Version) -> bool:
@@ -247,10 +249,10 @@ def has_theorem_of(version: Version, proof: Version) -> bool:
     return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
 
 
-def theorem_for(version: Version, report: InferReport, name: str) -> ast.Theorem | None:
+def find_theorem(version: Version, report: InferReport, name: str) -> ast.Theorem | None:
     """The theorem of ``version`` that states the named check."""
     asked, bare = _state_conjecture(report, name), replace(version.module, assumes=())
-    likely_first = sorted(bare.theorems, key=lambda theorem: theorem.id != theorem_name(name))
+    likely_first = sorted(bare.theorems, key=lambda theorem: theorem.id != name_theorem(name))
     return next((t.node for t in likely_first if mismatch(asked, bare, t.statement) is None), None)
 
 

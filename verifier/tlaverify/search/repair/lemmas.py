@@ -26,16 +26,16 @@ from tlaverify.search.repair.merge import (
 )
 from tlaverify.search.repair.statements import (
     Induction,
-    conjuncts,
-    inductions,
+    collect_names,
+    get_statement,
+    index_units,
+    list_conjuncts,
+    list_inductions,
+    list_operands,
+    list_premises,
+    list_substeps,
     name_of,
-    named_units,
-    names_in,
-    operands,
-    premises,
-    statement_of,
-    substeps,
-    used_by,
+    reach_names,
 )
 from tlaverify.search.repair.workbench import Version, Workbench
 
@@ -53,9 +53,9 @@ the theorem is more than a generated lemma.  Returns the text of a module that p
 
 def repair_invariants(bench: Workbench, version: Version, protected: Set[str], search: Search) -> Version:
     """Repair each inductive invariant whose proof fails.  A version that is no better is discarded."""
-    for number in range(len(inductions(version.editor.tree))):
+    for number in range(len(list_inductions(version.editor.tree))):
         trial = _InvariantRepair(bench, number, protected, search).run(version)
-        if len(bench.failures(trial)) < len(bench.failures(version)):
+        if len(bench.list_failures(trial)) < len(bench.list_failures(version)):
             version = trial
     return version
 
@@ -69,41 +69,44 @@ class _InvariantRepair:
     protected: Set[str]
     search: Search
 
-    def _induction(self, version: Version) -> Induction:
-        return inductions(version.editor.tree)[self.number]
+    def _find_induction(self, version: Version) -> Induction:
+        return list_inductions(version.editor.tree)[self.number]
 
     def _fails(self, version: Version, node: ast.Theorem | ast.Step) -> bool:
-        name = version.id_of(node)
-        return any(covers(name, o.step) for o in self.bench.failures(version))
+        name = version.find_id(node)
+        return any(covers(name, o.step) for o in self.bench.list_failures(version))
 
     def run(self, version: Version) -> Version:
-        induction = self._induction(version)
+        induction = self._find_induction(version)
         if not any(self._fails(version, side) for side in induction.sides):
             return version
         if induction.name in self.protected or not can_grow(induction):
             return self._add_support(version, induction)
         if not has_steps_for_conjuncts(induction):
-            return self._as_a_whole(version, induction)
-        for number in range(len(list(self._theorems(version, induction)))):
-            version = self._for_theorem(version, number)
-        return self._without_lost(version)
+            return self._repair_as_a_whole(version, induction)
+        for number in range(len(list(self._list_theorems(version, induction)))):
+            version = self._repair_for_theorem(version, number)
+        return self._drop_lost(version)
 
-    def _theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
+    def _list_theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
         """The theorems ``Spec => []P`` that contain or cite the induction."""
-        units = named_units(version.editor.tree)
-        home = version.id_of(induction.consecution).split("!")[1]
+        units = index_units(version.editor.tree)
+        home = version.find_id(induction.consecution).split("!")[1]
         for claim in claims(version.module):
-            if claim.theorem.id == home or home in used_by(names_in(claim.theorem.node), units):
+            if claim.theorem.id == home or home in reach_names(collect_names(claim.theorem.node), units):
                 yield claim.theorem
 
     def _find_lost(self, version: Version, induction: Induction) -> set[str]:
         """The conjuncts with a failing step, and those whose steps assume them, directly or not."""
-        steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
+        steps = [pair for side in induction.sides for pair in induction.find_steps(side).items()]
         lost = {name for name, step in steps if self._fails(version, step)}
-        labels = {s.id.text: n for n, s in induction.steps(induction.consecution).items()}
+        labels = {s.id.text: n for n, s in induction.find_steps(induction.consecution).items()}
         needs = {
-            name: {labels.get(n, n) for n in names_in(*premises(step), *getattr(step.proof, "facts", ()))}
-            for name, step in induction.steps(induction.consecution).items()
+            name: {
+                labels.get(n, n)
+                for n in collect_names(*list_premises(step), *getattr(step.proof, "facts", ()))
+            }
+            for name, step in induction.find_steps(induction.consecution).items()
         }
         while more := {name for name in needs if name not in lost and needs[name] & lost}:
             lost |= more
@@ -111,20 +114,20 @@ class _InvariantRepair:
 
     def _find_required(self, version: Version, induction: Induction, theorem: TheoremUnit) -> set[str]:
         """The conjuncts from which the theorem's property follows: itself, or else all of them."""
-        units, every = named_units(version.editor.tree), set(map(name_of, induction.conjuncts))
-        named = names_in(theorem.node.statement)
-        return every & named or every & used_by(named, units) or every
+        units, every = index_units(version.editor.tree), set(map(name_of, induction.conjuncts))
+        named = collect_names(theorem.node.statement)
+        return every & named or every & reach_names(named, units) or every
 
-    def _for_theorem(self, version: Version, number: int) -> Version:
+    def _repair_for_theorem(self, version: Version, number: int) -> Version:
         """Search for the lemmas of one theorem, unless those that it needs still hold."""
-        induction = self._induction(version)
-        theorem = list(self._theorems(version, induction))[number]
+        induction = self._find_induction(version)
+        theorem = list(self._list_theorems(version, induction))[number]
         lost = self._find_lost(version, induction)
         if not lost & self._find_required(version, induction, theorem):
             return version
         if (text := self._find_proof(version, induction, theorem)) is None:
             return version
-        steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
+        steps = [pair for side in induction.sides for pair in induction.find_steps(side).items()]
         failing = {n for n, step in steps if self._fails(version, step)}
         retyped = name_of(induction.conjuncts[0]) in failing
         donor = Donor(version, text, induction, protected=self.protected, retyped=retyped)
@@ -132,7 +135,7 @@ class _InvariantRepair:
             return version
         wanted = set(map(name_of, donor.induction.conjuncts))
         doomed = lost - wanted
-        stale = failing | {n for n, step in steps if names_in(*premises(step)) & doomed}
+        stale = failing | {n for n, step in steps if collect_names(*list_premises(step)) & doomed}
         stale |= {donor.types.name} if donor.types is not None else set()
         stronger = self._strengthen(version, induction, donor, wanted, stale)
         return stronger if donor.types is None else self._restore_types(version, donor.types, stronger)
@@ -142,17 +145,19 @@ class _InvariantRepair:
 
         A search states only the types that its own theorem needs, but all theorems share the definition.
         """
-        new = named_units(version.editor.tree)[old.name]
+        new = index_units(version.editor.tree)[old.name]
         assert isinstance(new, ast.OpDef)
-        omitted = {variable.name for variable in version.module.variables} - names_in(new.body)
+        omitted = {variable.name for variable in version.module.variables} - collect_names(new.body)
         types = (
-            part for part in conjuncts(old.body) if operands(part, "\\in") or operands(part, "\\subseteq")
+            part
+            for part in list_conjuncts(old.body)
+            if list_operands(part, "\\in") or list_operands(part, "\\subseteq")
         )
-        texts = [before.editor.source(part) for part in types if omitted & names_in(part)]
-        if not texts or not (failures := self.bench.failures(version)):
+        texts = [before.editor.source(part) for part in types if omitted & collect_names(part)]
+        if not texts or not (failures := self.bench.list_failures(version)):
             return version
         trial = self.bench.edit(version, [append_conjuncts(version.editor, new, texts)])
-        is_better = trial.succeeds(version) and len(self.bench.failures(trial)) < len(failures)
+        is_better = trial.succeeds(version) and len(self.bench.list_failures(trial)) < len(failures)
         return trial if is_better else version
 
     def _strengthen(
@@ -162,16 +167,16 @@ class _InvariantRepair:
         changes = [f"auxiliary invariant: added {name} to {induction.name}" for name in added]
         retyped = [donor.types.name] if donor.types is not None and donor.types.name in wanted else []
         changes += (f"auxiliary invariant: changed the types in {name}" for name in retyped)
-        if renewed := sorted(stale & wanted & induction.steps(induction.consecution).keys()):
-            changes.append(f"{version.id_of(induction.consecution)}: new steps for {', '.join(renewed)}")
+        if renewed := sorted(stale & wanted & induction.find_steps(induction.consecution).keys()):
+            changes.append(f"{version.find_id(induction.consecution)}: new steps for {', '.join(renewed)}")
         stronger = self.bench.read(donor.apply_edits(edits), (*version.changes, *changes))
         return expand_new_definitions(self.bench, stronger, added) if stronger.succeeds(version) else version
 
-    def _without_lost(self, version: Version) -> Version:
+    def _drop_lost(self, version: Version) -> Version:
         """Drop the conjuncts that are still not proved, unless a theorem needs one of them."""
-        induction = self._induction(version)
+        induction = self._find_induction(version)
         lost = self._find_lost(version, induction)
-        stated = names_in(*(t.node.statement for t in self._theorems(version, induction)))
+        stated = collect_names(*(t.node.statement for t in self._list_theorems(version, induction)))
         if lost & stated:
             return add_citations(self.bench, version)
         gone = {i for i, c in enumerate(induction.conjuncts) if name_of(c) in lost}
@@ -185,13 +190,13 @@ class _InvariantRepair:
         weaker = self.bench.edit(version, weaken_invariant(version, induction, gone), *changes)
         if not weaker.generated or not weaker.succeeds(version):
             return weaker if weaker.succeeds(version) else version
-        units, used = named_units(weaker.editor.tree), names_in(weaker.editor.tree) | self.protected
+        units, used = index_units(weaker.editor.tree), collect_names(weaker.editor.tree) | self.protected
         unused = (units[name] for name in texts if name in units and name not in used)
         return self.bench.edit(weaker, map(weaker.editor.remove, unused))
 
-    def _as_a_whole(self, version: Version, induction: Induction) -> Version:
+    def _repair_as_a_whole(self, version: Version, induction: Induction) -> Version:
         """Add the lemmas that a search finds, drop the conjuncts that are false, and mend the citations."""
-        theorems = list(self._theorems(version, induction))
+        theorems = list(self._list_theorems(version, induction))
         entry = version.module.scope.lookup(induction.name)
         terms = list(conjuncts_of_term(entry.definition.body)) if isinstance(entry, Defined) else []
         if not theorems or len(terms) != len(induction.conjuncts):
@@ -201,10 +206,10 @@ class _InvariantRepair:
         false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
         version = self._weaken(version, induction, false)
         for number in range(len(theorems)):
-            if not self.bench.failures(version):
+            if not self.bench.list_failures(version):
                 break
-            induction = self._induction(version)
-            text = self._find_proof(version, induction, list(self._theorems(version, induction))[number])
+            induction = self._find_induction(version)
+            text = self._find_proof(version, induction, list(self._list_theorems(version, induction))[number])
             donor = None if text is None else Donor(version, text, induction, protected=self.protected)
             if donor is not None and donor.induction is not None:
                 inline = [c for c in induction.conjuncts if not name_of(c)]
@@ -215,10 +220,10 @@ class _InvariantRepair:
 
     def _add_support(self, version: Version, induction: Induction) -> Version:
         """Leave the invariant alone.  Prove a stronger one above the theorem, and let the step assume it."""
-        home = version.nodes["!".join(version.id_of(induction.consecution).split("!")[:2])]
-        theorem = next((t for t in self._theorems(version, induction) if t.node is home), None)
+        home = version.nodes["!".join(version.find_id(induction.consecution).split("!")[:2])]
+        theorem = next((t for t in self._list_theorems(version, induction) if t.node is home), None)
         step, editor = induction.consecution, version.editor
-        last, statement = substeps(home)[-1].proof if substeps(home) else None, statement_of(step)
+        last, statement = list_substeps(home)[-1].proof if list_substeps(home) else None, get_statement(step)
         if theorem is None or not isinstance(step, ast.Step) or not step.id.label or statement is None:
             return version
         text = self._find_proof(version, None, theorem) if isinstance(last, ast.By) else None
@@ -232,21 +237,20 @@ class _InvariantRepair:
         else:
             at, words = editor.start(statement), f"ASSUME {stronger.name} PROVE "
         edits = [
-            editor.before(home, donor.text_of(donor.list_missing_units(lemmas)) + "\n"),
+            editor.before(home, donor.copy_text(donor.list_missing_units(lemmas)) + "\n"),
             Edit(at, at, words),
             *editor.cite(last, lemmas, []),
         ]
-        change = (
-            f"auxiliary invariant: added {stronger.name} with its proof, which {version.id_of(step)} assumes"
-        )
+        user = version.find_id(step)
+        change = f"auxiliary invariant: added {stronger.name} with its proof, which {user} assumes"
         trial = self.bench.read(donor.apply_edits(edits), (*version.changes, change))
         return add_citations(self.bench, trial) if trial.succeeds(version) else version
 
     def _find_proof(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
         """A proof of the theorem.  The search starts from the module's predicates, without the invariant."""
         editor, tree = version.editor, version.editor.tree
-        units = named_units(tree)
-        hidden = {n for n in units if induction is not None and induction.name in used_by([n], units)}
+        units = index_units(tree)
+        hidden = {n for n in units if induction is not None and induction.name in reach_names([n], units)}
         edits = []
         for unit in tree.units:
             if unit is theorem.node:

@@ -11,24 +11,24 @@ from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.kernel.term import free_name
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
-from tlaverify.search.repair.removal import without_conjuncts, without_lemmas
-from tlaverify.search.repair.scopes import occurrences
+from tlaverify.search.repair.removal import remove_conjuncts, remove_lemmas
+from tlaverify.search.repair.scopes import list_occurrences
 from tlaverify.search.repair.statements import (
     Induction,
     NamedUnit,
     Provable,
-    conjuncts,
-    inductions,
-    last_named,
+    collect_names,
+    find_last_named,
+    generate_new_labels,
+    index_units,
+    list_conjuncts,
+    list_inductions,
+    list_operands,
+    list_substeps,
     name_of,
-    named_units,
-    names_in,
-    new_labels,
-    operands,
+    reach_names,
     relabel_steps,
     rename_symbols,
-    substeps,
-    used_by,
 )
 from tlaverify.search.repair.workbench import Version
 
@@ -54,11 +54,11 @@ class Donor:
         retyped: bool = False,
     ) -> None:
         self._version: Final = version
-        found, own = ModuleEditor(text), named_units(version.editor.tree)
-        units, names = named_units(found.tree), dict[str, str]()
+        found, own = ModuleEditor(text), index_units(version.editor.tree)
+        units, names = index_units(found.tree), dict[str, str]()
         self.types: ast.OpDef | None = None
         """The module's type invariant, if the donor's definition of it is to replace it."""
-        if into is not None and (theirs := inductions(found.tree)):
+        if into is not None and (theirs := list_inductions(found.tree)):
             names[theirs[-1].name] = into.name
             for one, other in zip(theirs[-1].sides, into.sides, strict=False):
                 if (
@@ -71,24 +71,28 @@ class Donor:
             new, old = units.get(name_of(theirs[-1].conjuncts[0])), own.get(name_of(into.conjuncts[0]))
             if isinstance(new, ast.OpDef) and isinstance(old, ast.OpDef) and _are_types(new, old):
                 more, fewer = (
-                    set(conjuncts(a.body)) >= set(conjuncts(b.body)) for a, b in ((new, old), (old, new))
+                    set(list_conjuncts(a.body)) >= set(list_conjuncts(b.body))
+                    for a, b in ((new, old), (old, new))
                 )
                 if old.name not in protected and (more or fewer or retyped):
                     names[new.name] = old.name
                     self.types = old if retyped or not fewer else None
-        shared, taken = set(names.values()), {*version.module.scope.names, *names_in(version.editor.tree)}
-        forms = {_form(unit, {}): name for name, unit in own.items()}
+        shared, taken = (
+            set(names.values()),
+            {*version.module.scope.names, *collect_names(version.editor.tree)},
+        )
+        forms = {_normalise(unit, {}): name for name, unit in own.items()}
         for name, unit in units.items():
-            if name not in names and (twin := forms.get(_form(unit, names))) is not None:
+            if name not in names and (twin := forms.get(_normalise(unit, names))) is not None:
                 shared.add(names.setdefault(name, twin))
             elif name not in names:
                 wanted = result if result and unit is found.tree.units[-1] else name
                 names[name] = _choose_name(wanted, {*taken, *names.values(), *units.keys() - {name}})
-        local = _renaming_of_locals(found, {*version.module.scope.names, *names.values()})
+        local = _rename_locals(found, {*version.module.scope.names, *names.values()})
         self.editor: Final = ModuleEditor(found.apply([*rename_symbols(found, names), *local]))
-        self.units: Final = named_units(self.editor.tree)
+        self.units: Final = index_units(self.editor.tree)
         self.new: Final = {name: unit for name, unit in self.units.items() if name not in shared}
-        self.induction: Final = next(reversed(inductions(self.editor.tree)), None)
+        self.induction: Final = next(reversed(list_inductions(self.editor.tree)), None)
 
     @property
     def result(self) -> NamedUnit:
@@ -96,10 +100,10 @@ class Donor:
 
     def list_missing_units(self, names: Iterable[str]) -> list[NamedUnit]:
         """The units that the module lacks, among those of the names and those that they use."""
-        used = used_by(names, self.new)
+        used = reach_names(names, self.new)
         return [unit for name, unit in self.new.items() if name in used]
 
-    def text_of(self, units: Iterable[NamedUnit]) -> str:
+    def copy_text(self, units: Iterable[NamedUnit]) -> str:
         editor = self.editor
         return "\n\n".join(editor.text[editor.start_with_comment(u) : editor.end(u)] for u in units)
 
@@ -112,9 +116,9 @@ class Donor:
         )
 
 
-def _renaming_of_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]:
+def _rename_locals(editor: ModuleEditor, taken: Set[str]) -> Iterator[Edit]:
     """The edits that rename the bound variables and local definitions whose names are taken."""
-    local = [o for o in occurrences(editor) if o.binder is not None]
+    local = [o for o in list_occurrences(editor) if o.binder is not None]
     used = {*taken, *(o.name for o in local)}
     for name in sorted({o.name for o in local if o.name in taken}):
         used.add(new := _choose_name(name, used))
@@ -131,7 +135,7 @@ def _are_types(*definitions: ast.OpDef) -> bool:
     return all(re.fullmatch(r"Types\d*", d.name) for d in definitions)
 
 
-def _form(unit: NamedUnit, names: Mapping[str, str]) -> str:
+def _normalise(unit: NamedUnit, names: Mapping[str, str]) -> str:
     """What the unit says, without its own name, and with other names for some identifiers."""
     said = unit.statement if isinstance(unit, ast.Theorem) else getattr(unit, "body", unit)
     text = repr((type(unit).__name__, getattr(unit, "params", ()), said))
@@ -139,13 +143,13 @@ def _form(unit: NamedUnit, names: Mapping[str, str]) -> str:
 
 
 def has_steps_for_conjuncts(induction: Induction) -> bool:
-    return induction.initiation is not None and all(map(induction.steps, induction.sides))
+    return induction.initiation is not None and all(map(induction.find_steps, induction.sides))
 
 
 def can_grow(induction: Induction) -> bool:
     """Whether the invariant is defined in the module in a form to which conjuncts can be added."""
     body = None if induction.definition is None else induction.definition.body
-    return body is not None and bool(len(conjuncts(body)) > 1 or name_of(body))
+    return body is not None and bool(len(list_conjuncts(body)) > 1 or name_of(body))
 
 
 def strengthen_invariant(
@@ -161,22 +165,22 @@ def strengthen_invariant(
     added = [name for name in map(name_of, theirs.conjuncts) if name in wanted and name not in present]
     edits, used = [], set(added)
     for side, other in zip(reversed(into.sides), reversed(theirs.sides), strict=False):
-        own, given = into.steps(side), theirs.steps(other)
-        last = substeps(side)[-1].proof if own else None
+        own, given = into.find_steps(side), theirs.find_steps(other)
+        last = list_substeps(side)[-1].proof if own else None
         if not isinstance(last, ast.By):
             continue
-        fresh, anchor = new_labels(substeps(side)), last_named(own.values())
+        fresh, anchor = generate_new_labels(list_substeps(side)), find_last_named(own.values())
         labels = {
             name: own[name].id.label if name in own else next(fresh) for name in given if name in wanted
         }
         labels |= {name: step.id.label for name, step in own.items()}
         mapping = {step.id.label or "": labels.get(name) or "" for name, step in given.items()}
-        cited = names_in(*(s.proof for s in given.values() if isinstance(s.proof, ast.By)))
+        cited = collect_names(*(s.proof for s in given.values() if isinstance(s.proof, ast.By)))
         for name, step in given.items():
             if name not in wanted or (name in own and name not in stale):
                 continue
             text = relabel_steps(donor.editor.source(step), 1, mapping, anchor.id.level - 1)
-            used |= names_in(step)
+            used |= collect_names(step)
             if name in own:
                 pad = "\n" + " " * (own[name].span.column - 1)
                 edits.append(
@@ -194,7 +198,7 @@ def strengthen_invariant(
             editor.replace(
                 editor.start_with_comment(donor.types),
                 editor.end(donor.types),
-                donor.text_of([donor.units[donor.types.name]]),
+                donor.copy_text([donor.units[donor.types.name]]),
             )
         )
     if added:
@@ -207,7 +211,7 @@ def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterabl
 
     Each text must bind more tightly than a conjunction.  One with several lines may not contain bullets.
     """
-    body, last = definition.body, conjuncts(definition.body)[-1]
+    body, last = definition.body, list_conjuncts(definition.body)[-1]
     new_line = "\n" + " " * (body.span.column - 1)
     if isinstance(body, ast.Junction):
         at, separator = editor.after(last, "").start, new_line
@@ -220,22 +224,24 @@ def append_conjuncts(editor: ModuleEditor, definition: ast.OpDef, texts: Iterabl
 def _insert_units(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
     """Put assumptions below the module's last one, if they use no new definition; the rest above a unit."""
     earlier = [u for u in version.editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
-    own = {name for name, unit in named_units(version.editor.tree).items()} | donor.new.keys()
-    assumed = [u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(names_in(u))]
+    own = {name for name, unit in index_units(version.editor.tree).items()} | donor.new.keys()
+    assumed = [
+        u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(collect_names(u))
+    ]
     if assumed:
-        yield version.editor.after(earlier[-1], "\n" + donor.text_of(assumed))
+        yield version.editor.after(earlier[-1], "\n" + donor.copy_text(assumed))
     if rest := [u for u in units if u not in assumed]:
-        yield version.editor.before(above, donor.text_of(rest) + "\n")
+        yield version.editor.before(above, donor.copy_text(rest) + "\n")
 
 
 def weaken_invariant(version: Version, induction: Induction, gone: Set[int]) -> list[Edit]:
     """The edits that remove the conjuncts with these indices from the invariant and from its proof."""
     names = {name_of(induction.conjuncts[i]) for i in gone} - {""}
-    inside = (without_lemmas(version.editor, side, names) for side in induction.sides if names)
-    return [*without_conjuncts(version.editor, induction.conjuncts, gone), *chain.from_iterable(inside)]
+    inside = (remove_lemmas(version.editor, side, names) for side in induction.sides if names)
+    return [*remove_conjuncts(version.editor, induction.conjuncts, gone), *chain.from_iterable(inside)]
 
 
-def with_theorem(
+def merge_theorem(
     version: Version, text: str, name: str, protected: Container[str] = ()
 ) -> tuple[str, list[str]]:
     """Add the last theorem of a found proof to a generated module, under this name.
@@ -244,31 +250,33 @@ def with_theorem(
     unless an assumption fixes the value of a constant: it would then restrict them all.
     """
     editor, found = version.editor, ModuleEditor(text).tree
-    into = next((i for i in inductions(editor.tree) if has_steps_for_conjuncts(i) and can_grow(i)), None)
-    theirs = inductions(found)
+    into = next((i for i in list_inductions(editor.tree) if has_steps_for_conjuncts(i) and can_grow(i)), None)
+    theirs = list_inductions(found)
     shares = into is not None and into.name not in protected and isinstance(into.consecution, ast.Theorem)
     shares = shares and len(theirs) == 1 and has_steps_for_conjuncts(theirs[0]) and can_grow(theirs[0])
     if into is None or not shares or _fixes_constants(found) or _fixes_constants(editor.tree, *into.sides):
-        return with_units(version, text, name), []
+        return append_units(version, text, name), []
     donor = Donor(version, text, into, name, protected)
     assert donor.induction is not None
     if donor.result.name not in donor.new:
         return version.text, []
     wanted = set(map(name_of, donor.induction.conjuncts))
-    if (goals := wanted & names_in(donor.result)) and goals <= into.steps(into.consecution).keys():
+    if (goals := wanted & collect_names(donor.result)) and goals <= into.find_steps(into.consecution).keys():
         wanted = set()  # the property is a conjunct already
     retyped = {donor.types.name} & wanted if donor.types is not None else set()
     edits, added = strengthen_invariant(version, into, donor, wanted, retyped)
-    earlier = {u.name for u in donor.list_missing_units(names_in(*donor.induction.sides) | wanted) if wanted}
+    earlier = {
+        u.name for u in donor.list_missing_units(collect_names(*donor.induction.sides) | wanted) if wanted
+    }
     rest = [u for u in donor.list_missing_units([donor.result.name or ""]) if u.name not in earlier]
-    edits.append(editor.after(editor.tree.units[-1], "\n" + donor.text_of(rest)))
+    edits.append(editor.after(editor.tree.units[-1], "\n" + donor.copy_text(rest)))
     return donor.apply_edits(edits), [*added, *retyped]
 
 
-def with_units(version: Version, text: str, name: str) -> str:
+def append_units(version: Version, text: str, name: str) -> str:
     """Append the last theorem of a found proof, under this name, with all units that the module lacks."""
     donor = Donor(version, text, result=name)
-    units = donor.text_of(donor.list_missing_units([donor.result.name or ""]))
+    units = donor.copy_text(donor.list_missing_units([donor.result.name or ""]))
     return donor.apply_edits(
         [version.editor.after(version.editor.tree.units[-1], f"\n{units}")] if units else []
     )
@@ -277,4 +285,6 @@ def with_units(version: Version, text: str, name: str) -> str:
 def _fixes_constants(module: ast.Module, *citing: Provable) -> bool:
     """Whether an assumption is an equation; with ``citing``, only one that these proofs cite."""
     assumptions = (u for u in module.units if isinstance(u, ast.Assumption))
-    return any(operands(a.body, "=") for a in assumptions if not citing or a.name in names_in(*citing))
+    return any(
+        list_operands(a.body, "=") for a in assumptions if not citing or a.name in collect_names(*citing)
+    )

@@ -18,22 +18,22 @@ from tlaverify.language.semantics.meaning import definition_digest
 from tlaverify.language.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
-from tlaverify.search.repair.protected import cited_in, final_theorems, keeps_structure, protected_names
-from tlaverify.search.repair.removal import (
-    without_citations,
-    without_conjuncts,
-    without_lemmas,
-    without_steps,
+from tlaverify.search.repair.protected import (
+    keeps_structure,
+    list_cited_names,
+    list_final_theorems,
+    list_protected_names,
 )
-from tlaverify.search.repair.scopes import occurrences
+from tlaverify.search.repair.removal import remove_citations, remove_conjuncts, remove_lemmas, remove_steps
+from tlaverify.search.repair.scopes import list_occurrences
 from tlaverify.search.repair.statements import (
-    conjuncts,
+    collect_names,
+    index_units,
+    list_conjuncts,
+    list_premises,
     name_of,
-    named_units,
-    names_in,
-    premises,
+    reach_names,
     rename_symbols,
-    used_by,
 )
 from tlaverify.search.repair.workbench import Version, Workbench
 
@@ -69,7 +69,7 @@ def follow_names(bench: Workbench, version: Version, evidence: Evidence, remove:
     return _Follower(bench, version, evidence, remove).follow(version, compare=True)
 
 
-def unknown_name(version: Version, error: Diagnostic) -> str:
+def find_unknown_name(version: Version, error: Diagnostic) -> str:
     """The identifier at which the error is, if a renaming in the module can mend the error."""
     place = error.annotations[0].place if error.annotations else None
     if error.code not in ("unknown-identifier", "redefinition") or place is None:
@@ -78,33 +78,33 @@ def unknown_name(version: Version, error: Diagnostic) -> str:
     return quoted[1] if quoted and place.path == str(version.snapshot.path) else ""
 
 
-def _unknown_symbol(version: Version, error: Diagnostic) -> str:
-    """Like ``unknown_name``, but with the instances through which the name is reached: ``I!Op``."""
-    name = unknown_name(version, error)
+def _find_unknown_symbol(version: Version, error: Diagnostic) -> str:
+    """Like ``find_unknown_name``, but with the instances through which the name is reached: ``I!Op``."""
+    name = find_unknown_name(version, error)
     if not name or error.code == "redefinition":
         return name
     place = error.annotations[0].place
     start = version.editor.offset(place.line, place.column)
-    later = (o for o in occurrences(version.editor) if o.name == name and o.start >= start)
+    later = (o for o in list_occurrences(version.editor) if o.name == name and o.start >= start)
     return next((o.qualifier for o in later), "") + name
 
 
 class _Follower:
     def __init__(self, bench: Workbench, version: Version, evidence: Evidence, remove: bool) -> None:
         self._bench, self._evidence, self._remove = bench, evidence, remove
-        self._own = set(named_units(version.editor.tree))
+        self._own = set(index_units(version.editor.tree))
         """The module's own names.  If one is unknown, its unit was removed or cannot be read."""
 
     def follow(self, version: Version, compare: bool, tried: frozenset[str] = frozenset()) -> Version:
         """compare: whether the prover chooses among candidates; otherwise the likeliest is taken."""
         while error := next(
-            (e for e in version.errors if _unknown_symbol(version, e) not in ("", *tried)), None
+            (e for e in version.errors if _find_unknown_symbol(version, e) not in ("", *tried)), None
         ):
-            name = unknown_name(version, error)
-            tried |= {_unknown_symbol(version, error)}
+            name = find_unknown_name(version, error)
+            tried |= {_find_unknown_symbol(version, error)}
             if error.code == "redefinition":
                 paths = {annotation.place.path for annotation in error.annotations}
-                version = self._made_room(version, name, imported=len(paths) > 1) or version
+                version = self._make_room(version, name, imported=len(paths) > 1) or version
             else:
                 version = self._follow_best(version, name, error, compare, tried) or version
         return version
@@ -113,12 +113,12 @@ class _Follower:
         self, version: Version, name: str, error: Diagnostic, compare: bool, tried: frozenset[str]
     ) -> Version | None:
         usage, evidence = _Usage(version, name, self._evidence), self._evidence
-        if name in named_units(version.editor.tree):  # its own error comes first
+        if name in index_units(version.editor.tree):  # its own error comes first
             return None
-        qualifier = _unknown_symbol(version, error).removesuffix(name)
+        qualifier = _find_unknown_symbol(version, error).removesuffix(name)
         if name in evidence.stated:
             return self._follow_stated(version, name, qualifier)
-        pool = self._candidates(version, usage, error) if name not in self._own else {}
+        pool = self._list_candidates(version, usage, error) if name not in self._own else {}
         same = [
             n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
         ]
@@ -129,7 +129,11 @@ class _Follower:
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
         renamed = (self._apply_renamings(version, {name: new}, qualifier) for new in pool)
-        options = list(islice((v for v in renamed if _kinds(v) <= _kinds(version)), _MAX_CANDIDATES))
+        options = list(
+            islice(
+                (v for v in renamed if _list_error_kinds(v) <= _list_error_kinds(version)), _MAX_CANDIDATES
+            )
+        )
         if usage.frozen and len(options) > 1 and usage.expanded:
             options = []
         if options and usage.expanded and (len(options) == 1 or not usage.stated):
@@ -140,7 +144,7 @@ class _Follower:
         scores = []
         for option in (*options, *filter(None, [removed])):
             whole = self.follow(option, False, tried)
-            count = len(self._bench.suspects(whole)) if whole.readable else 1_000_000
+            count = len(self._bench.list_suspects(whole)) if whole.readable else 1_000_000
             scores.append((count + len(whole.errors), option))
             if not scores[-1][0] and not usage.frozen:
                 break
@@ -149,7 +153,7 @@ class _Follower:
             return removed  # only the proof speaks for the candidate, and not clearly
         return best[0]
 
-    def _candidates(self, version: Version, usage: _Usage, error: Diagnostic) -> dict[str, Entry]:
+    def _list_candidates(self, version: Version, usage: _Usage, error: Diagnostic) -> dict[str, Entry]:
         """The names that may be the new one, the likeliest first: those that no proof mentions yet."""
         editor, line = version.editor, error.annotations[0].place.line
         unit = [u for u in editor.tree.units if u.span.line <= line][-1]
@@ -175,7 +179,9 @@ class _Follower:
             if name in usage.mentioned or name in self._evidence.digests or not _IDENTIFIER.fullmatch(name):
                 continue
             if isinstance(entry, Defined) and entry.definition.symbol.scope not in library:
-                unguarded = usage.frozen or not usage.personal or _similarity(usage.name, name) >= _SIMILAR
+                unguarded = (
+                    usage.frozen or not usage.personal or _measure_similarity(usage.name, name) >= _SIMILAR
+                )
                 fits = name in exposed or (usage.declared_with and unguarded)
                 fits = fits and usage.arity in (None, len(entry.arities))
             elif isinstance(entry, FactEntry):
@@ -183,12 +189,12 @@ class _Follower:
             else:
                 fits = isinstance(entry, Declared | InstanceEntry) and not (usage.expanded or usage.cited)
                 if isinstance(entry, Declared) and (usage.frozen or usage.personal):
-                    fits = fits and (name in used or _similarity(usage.name, name) >= _SIMILAR)
+                    fits = fits and (name in used or _measure_similarity(usage.name, name) >= _SIMILAR)
             found |= {name: entry} if fits else {}
 
         def rank(name: str) -> tuple[bool, float]:
             likely = name in exposed if usage.expanded else isinstance(found[name], Declared)
-            return not likely, -_similarity(usage.name, name)
+            return not likely, -_measure_similarity(usage.name, name)
 
         return {name: found[name] for name in sorted(found, key=rank)}
 
@@ -201,7 +207,7 @@ class _Follower:
             return usage.name not in self._evidence.digests
         known = usage.name in self._evidence.digests  # then its meaning has changed, too
         checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
-        return not known and (checked or _similarity(usage.name, new) >= _SIMILAR)
+        return not known and (checked or _measure_similarity(usage.name, new) >= _SIMILAR)
 
     def _follow_stated(self, version: Version, name: str, qualifier: str) -> Version | None:
         """Follow the user's renaming of ``name``, together with those of the names that it takes over.
@@ -221,23 +227,23 @@ class _Follower:
         roomy = version
         for new in names.values():
             imported = new in self._evidence.imported
-            roomy = self._made_room(roomy, new, imported) or roomy
+            roomy = self._make_room(roomy, new, imported) or roomy
             if imported and new in _list_declared(roomy):
                 return version
         changes = (f"followed the renaming of {old} to {new}" for old, new in names.items())
         after = self._bench.edit(roomy, rename_symbols(roomy.editor, names, qualifier), *changes)
         return after if keeps_structure(version, after) else version
 
-    def _made_room(self, version: Version, name: str, imported: bool) -> Version | None:
+    def _make_room(self, version: Version, name: str, imported: bool) -> Version | None:
         """Rename the symbols of the proofs that have a name which the specification now uses.
 
         imported  whether the specification's symbol comes from another module.
         """
         editor = version.editor
         defined = imported and name in _list_declared(version)
-        if defined and name in protected_names(version, self._evidence.outside):
+        if defined and name in list_protected_names(version, self._evidence.outside):
             return None
-        plain = (o for o in occurrences(editor) if o.name == name and not o.qualifier)
+        plain = (o for o in list_occurrences(editor) if o.name == name and not o.qualifier)
         own = [o for o in plain if defined or o.binder is not None]
         if not imported:  # the specification is in this module, and must stay
             theorems = [u for u in editor.tree.units if isinstance(u, ast.Theorem)]
@@ -254,23 +260,23 @@ class _Follower:
         """The module without what mentions the name; None if something of it must stay."""
         editor, name, edits, changes = version.editor, usage.name, list[Edit](), list[str]()
         for unit in editor.tree.units:
-            if name not in names_in(unit):
+            if name not in collect_names(unit):
                 continue
             if isinstance(unit, ast.UseHide):
-                edits += without_citations(editor, unit, unit, {name})
-            elif isinstance(unit, ast.Theorem) and name not in names_in(unit.statement):
+                edits += remove_citations(editor, unit, unit, {name})
+            elif isinstance(unit, ast.Theorem) and name not in collect_names(unit.statement):
                 if usage.conjunct:
-                    edits += without_lemmas(editor, unit, {name})
+                    edits += remove_lemmas(editor, unit, {name})
                 else:
-                    edits += without_steps(editor, unit, lambda step: _is_case(step, name), {name})
+                    edits += remove_steps(editor, unit, lambda step: _is_case(step, name), {name})
             elif isinstance(unit, ast.OpDef) and unit.name in usage.auxiliary:
-                items = conjuncts(unit.body)
-                gone = [i for i, item in enumerate(items) if name in names_in(item)]
+                items = list_conjuncts(unit.body)
+                gone = [i for i, item in enumerate(items) if name in collect_names(item)]
                 whole = len(gone) == len(items)
                 if whole and not version.generated:  # a person may want the text again
-                    edits += (Edit(at, at, mark) for at, mark in _comment_marks(editor, unit))
+                    edits += (Edit(at, at, mark) for at, mark in _place_comment_marks(editor, unit))
                 else:
-                    edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
+                    edits += [editor.remove(unit)] if whole else remove_conjuncts(editor, items, gone)
                 texts = " and ".join(" ".join(editor.source(items[i]).split()) for i in gone)
                 what = unit.name if whole else f"{texts} of {unit.name}"
                 changes.append(f"auxiliary invariant: dropped {what}, which mentions {name}")
@@ -303,7 +309,7 @@ class _Usage:
 
     def __init__(self, version: Version, name: str, evidence: Evidence) -> None:
         tree = version.editor.tree
-        every, cited = list(nodes(tree)), cited_in(tree)
+        every, cited = list(nodes(tree)), list_cited_names(tree)
         citations = [n for n in every if isinstance(n, ast.By | ast.UseHide)]
         bare = {id(x.path[-1]) for c in citations for x in c.defs}
         facts = {id(x.path[-1]) for c in citations for x in c.facts if isinstance(x, ast.OpApp)}
@@ -311,9 +317,9 @@ class _Usage:
         applied = [n for n in uses if id(n) not in bare]
         heads = {u.statement if isinstance(u, ast.Theorem) else u: u for u in tree.units}
         holders = [
-            u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in names_in(head)
+            u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in collect_names(head)
         ]
-        self.name, self.protected = name, protected_names(version, evidence.outside)
+        self.name, self.protected = name, list_protected_names(version, evidence.outside)
         self.expanded, self.stated, self.declared_with = (
             len(applied) < len(uses),
             bool(applied),
@@ -322,33 +328,33 @@ class _Usage:
         self.cited = not self.expanded and all(id(n) in facts for n in uses)
         self.arity = len(applied[0].args) if applied else None
         definitions = (u for u in holders if isinstance(u, ast.OpDef))
-        self.conjunct = any(name in map(name_of, conjuncts(u.body)) for u in definitions)
+        self.conjunct = any(name in map(name_of, list_conjuncts(u.body)) for u in definitions)
         self.in_specification = any(
             not isinstance(u, ast.Theorem) and (not isinstance(u, ast.OpDef) or u.name in self.protected)
             for u in holders
         )
-        self.frozen = self.in_specification or any(u in holders for u in final_theorems(version))
+        self.frozen = self.in_specification or any(u in holders for u in list_final_theorems(version))
         self.personal = any(isinstance(u, ast.Theorem) and u.name not in version.written for u in holders)
-        own = {n: u for n, u in named_units(tree).items() if isinstance(u, ast.OpDef)}
-        self.auxiliary = (set(own) if version.generated else used_by(cited, own)) - self.protected
+        own = {n: u for n, u in index_units(tree).items() if isinstance(u, ast.OpDef)}
+        self.auxiliary = (set(own) if version.generated else reach_names(cited, own)) - self.protected
         idle = [u for n, u in own.items() if n not in self.auxiliary and n not in self.protected]
         self.outside_proofs = name not in cited and all(u in idle for u in holders)
-        self.listed = names_in(*(x for c in citations for x in c.defs))
+        self.listed = collect_names(*(x for c in citations for x in c.defs))
         auxiliary = (u for u in tree.units if isinstance(u, ast.OpDef) and u.name not in self.protected)
-        self.mentioned = cited | names_in(*(u for u in auxiliary if u.name in cited))
+        self.mentioned = cited | collect_names(*(u for u in auxiliary if u.name in cited))
         paths = (n.path for n in every if isinstance(n, ast.OpApp) and len(n.path) == 2)
         self.qualifier = next((getattr(a, "name", "") for a, b in paths if b in uses), "")
 
 
-def _comment_marks(editor: ModuleEditor, unit: ast.Node) -> list[tuple[int, str]]:
+def _place_comment_marks(editor: ModuleEditor, unit: ast.Node) -> list[tuple[int, str]]:
     return [(editor.start(unit), "(* "), (editor.end(unit), " *)")]
 
 
 def _is_case(step: ast.Step, name: str) -> bool:
     """Whether the step is the case of the action ``name``: it assumes the action, and expands it."""
-    if isinstance(step.body, ast.Suffices) or name not in names_in(*premises(step)):
+    if isinstance(step.body, ast.Suffices) or name not in collect_names(*list_premises(step)):
         return False
-    return any(name in names_in(*n.defs) for n in nodes(step) if isinstance(n, ast.By | ast.UseHide))
+    return any(name in collect_names(*n.defs) for n in nodes(step) if isinstance(n, ast.By | ast.UseHide))
 
 
 def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name: str) -> bool:
@@ -358,7 +364,7 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
     if isinstance(unit, ast.Assumption):
         return re.fullmatch(r"(Assumption|Supposition)\d+", unit.name or "") is not None
     return unit.name in version.written and (
-        unit.name in version.auxiliary or name not in names_in(*premises(unit))
+        unit.name in version.auxiliary or name not in collect_names(*list_premises(unit))
     )
 
 
@@ -366,10 +372,10 @@ def _list_declared(version: Version) -> set[str]:
     """The names that the module itself declares or defines."""
     tree = version.editor.tree
     declarations = (u for u in tree.units if isinstance(u, ast.ConstantDecl | ast.VariableDecl))
-    return {*named_units(tree), *(n.name for u in declarations for n in nodes(u) if isinstance(n, ast.Arity))}
+    return {*index_units(tree), *(n.name for u in declarations for n in nodes(u) if isinstance(n, ast.Arity))}
 
 
-def _kinds(version: Version) -> set[str]:
+def _list_error_kinds(version: Version) -> set[str]:
     """The kinds of errors, except those of names: a wrong candidate has another level or arity."""
     return {e.code for e in version.errors} - {"unknown-identifier", "redefinition"}
 
@@ -378,7 +384,7 @@ def _digest(entry: Entry) -> str:
     return definition_digest(entry.definition) if isinstance(entry, Defined) else ""
 
 
-def _similarity(old: str, new: str) -> float:
+def _measure_similarity(old: str, new: str) -> float:
     one, other = old.lower(), new.lower()
     ratio = SequenceMatcher(None, one, other).ratio()
     return max(ratio, _SIMILAR) if len(one) > 2 and (one in other or other in one) else ratio

@@ -18,8 +18,8 @@ from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.states.tlc.find import module_for
-from tlaverify.search.repair.scopes import binding_structure
-from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.scopes import resolve_bindings
+from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version
 
 _TEMPORAL: Final = frozenset(("[]", "<>", "~>", "-+->"))
@@ -27,7 +27,7 @@ _ACTION: Final = frozenset(("'", "UNCHANGED", "ENABLED"))
 _IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
 
 
-def code_of(file: Path) -> str:
+def read_code(file: Path) -> str:
     """The text of a module or a configuration without its comments; empty if it cannot be read."""
     try:
         return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
@@ -35,7 +35,7 @@ def code_of(file: Path) -> str:
         return ""
 
 
-def dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
+def list_dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
     """The modules that extend or instantiate the one in ``file``, directly or not.
 
     They are sought in its folder, in the folders directly below it, and among ``others``.
@@ -44,38 +44,40 @@ def dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
     files = list({f.resolve(): f for f in (*others, *near)}.values())
     namesakes = {f.parent for f in files if f.stem == file.stem and f.resolve() != file.resolve()}
     files = [f for f in files if f.parent not in namesakes]  # there, the name means another module
-    imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(code_of(f))))) for f in files}
+    imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(read_code(f))))) for f in files}
     found = [file]
     for used in found:  # grows during the iteration
         found += [f for f, names in imports.items() if used.stem in names and f not in found]
     return found[1:]
 
 
-def words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
+def read_words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
     """The words in the modules and the TLC configurations that can name the definitions in ``file``."""
-    modules = dependents(file, others)
+    modules = list_dependents(file, others)
     stems = {file.stem, *(m.stem for m in modules)}
     folders = dict.fromkeys(m.parent for m in (file, *modules))
     near = (c for folder in folders for pattern in ("*.cfg", "*/*.cfg") for c in folder.glob(pattern))
     configurations = [c for c in near if module_for(c).stem in stems]
-    embedded = code_of(file).partition("CONFIG")[2]
-    return frozenset(re.findall(r"\w+", " ".join((embedded, *map(code_of, (*modules, *configurations))))))
+    embedded = read_code(file).partition("CONFIG")[2]
+    return frozenset(re.findall(r"\w+", " ".join((embedded, *map(read_code, (*modules, *configurations))))))
 
 
-def final_theorems(version: Version) -> list[ast.Theorem]:
+def list_final_theorems(version: Version) -> list[ast.Theorem]:
     """The theorems that are results in themselves: no proof cites them, or they have a temporal operator."""
     tree = version.editor.tree
-    cited = cited_in(tree)
+    cited = list_cited_names(tree)
     theorems = (u for u in tree.units if isinstance(u, ast.Theorem) and u.name not in version.auxiliary)
-    return [t for t in theorems if t.name not in cited or not _TEMPORAL.isdisjoint(names_in(t.statement))]
+    return [
+        t for t in theorems if t.name not in cited or not _TEMPORAL.isdisjoint(collect_names(t.statement))
+    ]
 
 
-def cited_in(module: ast.Module) -> set[str]:
+def list_cited_names(module: ast.Module) -> set[str]:
     """The names in the module's theorems and proofs."""
-    return names_in(*(u for u in module.units if isinstance(u, ast.Theorem | ast.UseHide)))
+    return collect_names(*(u for u in module.units if isinstance(u, ast.Theorem | ast.UseHide)))
 
 
-def protected_names(version: Version, outside: Iterable[str]) -> set[str]:
+def list_protected_names(version: Version, outside: Iterable[str]) -> set[str]:
     """The names whose meaning must stay.  All other definitions are auxiliary.
 
     They are the names in assumptions and final theorems, those that ``outside`` has, and all names that their
@@ -83,15 +85,15 @@ def protected_names(version: Version, outside: Iterable[str]) -> set[str]:
     temporal formulas, and the names in instances.
     """
     tree = version.editor.tree
-    roots = {*outside, *names_in(*(theorem.statement for theorem in final_theorems(version)))}
+    roots = {*outside, *collect_names(*(theorem.statement for theorem in list_final_theorems(version)))}
     for unit in tree.units:
         if isinstance(unit, ast.OpDef | ast.FnDef):
             stepwise = any(isinstance(n, ast.Box | ast.Angle | ast.Fairness) for n in nodes(unit))
-            stepwise = stepwise or bool(names_in(unit) & (_TEMPORAL | _ACTION))
+            stepwise = stepwise or bool(collect_names(unit) & (_TEMPORAL | _ACTION))
             roots |= {unit.name} if stepwise and not version.generated else set()
         elif not isinstance(unit, ast.Theorem | ast.UseHide):
-            roots |= names_in(unit)
-    return used_by(roots, {n: u for n, u in named_units(tree).items() if not isinstance(u, ast.Theorem)})
+            roots |= collect_names(unit)
+    return reach_names(roots, {n: u for n, u in index_units(tree).items() if not isinstance(u, ast.Theorem)})
 
 
 def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
@@ -110,13 +112,13 @@ class Protection:
     names: frozenset[str]
     allowed: frozenset[str] = frozenset()
 
-    def objection(self, version: Version) -> str:
+    def find_objection(self, version: Version) -> str:
         """What the version changes that it must not change; empty if there is nothing."""
         if not version.succeeds(self.baseline):
             return "it has new errors"
-        return next(self._objections(version), "")
+        return next(self._list_objections(version), "")
 
-    def _objections(self, version: Version) -> Iterator[str]:
+    def _list_objections(self, version: Version) -> Iterator[str]:
         before, after = self.baseline.module, version.module
         if loses_comment(self.baseline, version):
             yield "it loses a comment"
@@ -125,8 +127,8 @@ class Protection:
             yield "it changes the assumptions"
         if _count_omitted(version) > _count_omitted(self.baseline):
             yield "it omits a proof"
-        units = named_units(after.node)
-        for name, unit in named_units(before.node).items():
+        units = index_units(after.node)
+        for name, unit in index_units(before.node).items():
             if name in self.names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
                 yield f"it changes {name}"
         stated = Counter((t.name, t.node.statement) for t in after.theorems)
@@ -141,12 +143,12 @@ def keeps_structure(before: Version, after: Version) -> bool:
     Each identifier must have the same binder, and each bulleted list the same items, which depend on columns.
     """
 
-    def structure(version: Version) -> tuple[list[int], list[int | None]]:
+    def read_structure(version: Version) -> tuple[list[int], list[int | None]]:
         lists = [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
-        return lists, binding_structure(version.editor)
+        return lists, resolve_bindings(version.editor)
 
     try:
-        return structure(before) == structure(after)
+        return read_structure(before) == read_structure(after)
     except DiagnosticError:
         return False
 

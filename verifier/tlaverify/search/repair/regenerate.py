@@ -6,15 +6,15 @@ from collections.abc import Callable, Sequence, Set
 
 from tlaverify.language.syntax import ast
 from tlaverify.search.repair.generate import add_theorem
-from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
-def doubtful_theorems(version: Version, failing: Sequence[str]) -> list[str]:
+def list_doubtful_theorems(version: Version, failing: Sequence[str]) -> list[str]:
     """The ids, without the module's name, of the theorems that have or rest on one of the failing steps."""
-    units, names = named_units(version.editor.tree), {step.split("!")[1] for step in failing}
+    units, names = index_units(version.editor.tree), {step.split("!")[1] for step in failing}
     theorems = version.module.theorems
-    return [t.id for t in theorems if t.id in names or names & used_by(names_in(t.node), units)]
+    return [t.id for t in theorems if t.id in names or names & reach_names(collect_names(t.node), units)]
 
 
 def regenerate(
@@ -24,15 +24,15 @@ def regenerate(
 
     search  returns the text of a module that proves the theorem with this name, or None.
     """
-    failing = bench.failures(version)
-    doomed = [n for n in doubtful_theorems(version, [o.step for o in failing]) if n in version.written]
+    failing = bench.list_failures(version)
+    doomed = [n for n in list_doubtful_theorems(version, [o.step for o in failing]) if n in version.written]
     proofs = {}
     for name in (n for n in doomed if n not in version.auxiliary):
         if (text := search(name)) is None:
             return version
         proofs[name] = text
-    units = named_units(version.editor.tree)
-    support = used_by(doomed, units)
+    units = index_units(version.editor.tree)
+    support = reach_names(doomed, units)
     changes = (f"{version.module.name}!{name}: new generated proof" for name in proofs)
     trial = bench.edit(version, (version.editor.remove(units[name]) for name in doomed), *changes)
     for name, text in proofs.items():
@@ -42,11 +42,11 @@ def regenerate(
             f"auxiliary invariant: dropped {unit.name}" for unit in unused if isinstance(unit, ast.OpDef)
         )
         trial = bench.edit(trial, map(trial.editor.remove, unused), *names)
-    return trial if proofs and trial.readable and len(bench.failures(trial)) < len(failing) else version
+    return trial if proofs and trial.readable and len(bench.list_failures(trial)) < len(failing) else version
 
 
 def _find_unused(version: Version, names: Set[str]) -> list[ast.Unit]:
     """The definitions and generated theorems with these names that nothing uses."""
-    used, units = names_in(version.editor.tree), named_units(version.editor.tree)
+    used, units = collect_names(version.editor.tree), index_units(version.editor.tree)
     own = (units[name] for name in units if name in names and name not in used)
     return [u for u in own if not isinstance(u, ast.Assumption | ast.Theorem) or u.name in version.written]

@@ -6,26 +6,32 @@ from collections.abc import Callable, Collection, Iterator, Sequence, Set
 
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.language.syntax import ast
-from tlaverify.search.repair.statements import Provable, names_in, predicate_of, premises, substeps
+from tlaverify.search.repair.statements import (
+    Provable,
+    collect_names,
+    get_predicate,
+    list_premises,
+    list_substeps,
+)
 
 
-def without_steps(
+def remove_steps(
     editor: ModuleEditor, node: Provable, doomed: Callable[[ast.Step], bool], names: Set[str] = frozenset()
 ) -> Iterator[Edit]:
     """Remove the doomed steps below the node, and all citations of these steps and of ``names``."""
     if isinstance(node.proof, ast.By) and (gone := _find_citations(node.proof, names)):
         yield from editor.uncite(node.proof, gone)
-    for step in substeps(node):
+    for step in list_substeps(node):
         if doomed(step):
             names = {*names, step.id.text}
             yield editor.remove(step)
         elif isinstance(step.body, ast.UseHide):
-            yield from without_citations(editor, step, step.body, names)
+            yield from remove_citations(editor, step, step.body, names)
         else:
-            yield from without_steps(editor, step, doomed, names)
+            yield from remove_steps(editor, step, doomed, names)
 
 
-def without_citations(editor: ModuleEditor, node: ast.Node, use: ast.UseHide, names: Set[str]) -> list[Edit]:
+def remove_citations(editor: ModuleEditor, node: ast.Node, use: ast.UseHide, names: Set[str]) -> list[Edit]:
     """Remove the names from a USE or HIDE, or its step ``node`` if nothing else is left."""
     gone = _find_citations(use, names)
     if len(gone) == len(use.facts) + len(use.defs):
@@ -33,33 +39,33 @@ def without_citations(editor: ModuleEditor, node: ast.Node, use: ast.UseHide, na
     return editor.uncite(use, gone) if gone else []
 
 
-def without_lemmas(
+def remove_lemmas(
     editor: ModuleEditor, node: Provable, lemmas: Set[str], names: Set[str] = frozenset()
 ) -> Iterator[Edit]:
     """Remove the steps that prove the lemmas, and the lemmas from premises and citations."""
-    yield from without_steps(editor, node, lambda step: predicate_of(step) in lemmas, {*lemmas, *names})
-    todo = list(substeps(node))
+    yield from remove_steps(editor, node, lambda step: get_predicate(step) in lemmas, {*lemmas, *names})
+    todo = list(list_substeps(node))
     for step in todo:  # grows during the iteration
-        todo += substeps(step)
-        given = premises(step)
-        gone = [i for i, p in enumerate(given) if names_in(p) - {"'"} <= lemmas and names_in(p)]
+        todo += list_substeps(step)
+        given = list_premises(step)
+        gone = [i for i, p in enumerate(given) if collect_names(p) - {"'"} <= lemmas and collect_names(p)]
         if 0 < len(gone) < len(given):
             yield from editor.remove_items(given, gone)
 
 
-def without_conjuncts(editor: ModuleEditor, items: Sequence[ast.Expr], gone: Collection[int]) -> list[Edit]:
+def remove_conjuncts(editor: ModuleEditor, items: Sequence[ast.Expr], gone: Collection[int]) -> list[Edit]:
     """Remove conjuncts of a definition.  A conjunct on lines of its own goes with these lines."""
 
-    def bullet(item: ast.Expr) -> int | None:
+    def find_bullet(item: ast.Expr) -> int | None:
         line = editor.offset(item.span.line)
         head = editor.code[line : editor.start(item)]
         return line + head.index("/") if head.strip() == "/\\" else None
 
-    bullets = {i: bullet(items[i]) for i in gone}
+    bullets = {i: find_bullet(items[i]) for i in gone}
     if None in bullets.values():
         return list(editor.remove_items(items, gone))
     return [editor.replace(at, editor.end(items[i])) for i, at in bullets.items() if at is not None]
 
 
 def _find_citations(proof: ast.By | ast.UseHide, names: Set[str]) -> set[int]:
-    return {id(x) for x in (*proof.facts, *proof.defs) if names_in(x) & names}
+    return {id(x) for x in (*proof.facts, *proof.defs) if collect_names(x) & names}

@@ -29,28 +29,28 @@ from tlaverify.language.syntax.extends import extending
 from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import toolbox_specification
-from tlaverify.search.repair.assumptions import with_assumptions, without_unused
+from tlaverify.search.repair.assumptions import insert_assumptions, remove_unused
 from tlaverify.search.repair.cases import add_cases
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
 from tlaverify.search.repair.generate import (
     add_theorem,
     has_theorem_of,
+    name_theorem,
     prove_without,
-    theorem_name,
     write_single_proof,
 )
-from tlaverify.search.repair.names import Evidence, follow_names, unknown_name
+from tlaverify.search.repair.names import Evidence, find_unknown_name, follow_names
 from tlaverify.search.repair.protected import (
     Protection,
-    code_of,
-    dependents,
     digest,
+    list_dependents,
+    list_protected_names,
     loses_comment,
-    protected_names,
-    words_outside,
+    read_code,
+    read_words_outside,
 )
-from tlaverify.search.repair.regenerate import doubtful_theorems, regenerate
-from tlaverify.search.repair.statements import name_of, premises
+from tlaverify.search.repair.regenerate import list_doubtful_theorems, regenerate
+from tlaverify.search.repair.statements import list_premises, name_of
 from tlaverify.search.repair.workbench import Version, Workbench
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 
@@ -164,7 +164,7 @@ class Repairer:
 class _ModuleRepairer:
     def __init__(self, repairer: Repairer, bench: Workbench) -> None:
         self._repairer, self._bench, self._options = repairer, bench, repairer.options
-        self._outside = words_outside(bench.path, self._options.others)
+        self._outside = read_words_outside(bench.path, self._options.others)
         self._notes: dict[str, None] = {}
         self._models: dict[Path, ConfiguredModel] = {}
         self._allowed: set[str] = set()
@@ -204,8 +204,8 @@ class _ModuleRepairer:
 
     def _find_best_version(self, original: Version, remove: bool) -> Version | None:
         """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
-        version = self._with_names(original, remove) if original.errors else original
-        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+        version = self._follow_names(original, remove) if original.errors else original
+        if not version.readable or any(find_unknown_name(version, e) for e in version.snapshot.refused):
             return None
         if version.text not in self._mended_texts:
             self._models = self._open_models(version)
@@ -213,18 +213,20 @@ class _ModuleRepairer:
         return self._mended_texts[version.text]
 
     def _is_proved(self, version: Version | None) -> bool:
-        return version is not None and not self._bench.failures(version)
+        return version is not None and not self._bench.list_failures(version)
 
     def _is_ours(self, version: Version, error: Diagnostic) -> bool:
         """Whether the error is in this module, and is not one of syntax."""
         here = bool(error.annotations) and error.annotations[0].place.path == str(version.snapshot.path)
         return here and error.code not in _SYNTAX
 
-    def _with_names(self, version: Version, remove: bool) -> Version:
+    def _follow_names(self, version: Version, remove: bool) -> Version:
         folder = self._bench.path.parent
-        checked = (word for file in folder.glob("*.cfg") for word in code_of(file).replace(",", " ").split())
+        checked = (
+            word for file in folder.glob("*.cfg") for word in read_code(file).replace(",", " ").split()
+        )
         options = self._options
-        head = self._head(version)
+        head = self._read_head(version)
         extended = {head.module.name, *head.module.all_extends} if head.readable else set()
         pairs = ((name.partition("!"), value) for name, value in options.digests.items())
         digests = {name: value for (module, _, name), value in pairs if module in extended}
@@ -232,7 +234,7 @@ class _ModuleRepairer:
         evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside, imported)
         return follow_names(self._bench, version, evidence, remove)
 
-    def _head(self, version: Version) -> Version:
+    def _read_head(self, version: Version) -> Version:
         """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
         names = ", ".join(name for name, _ in version.editor.tree.extends)
         extends = f"EXTENDS {names}" if names else ""
@@ -243,7 +245,7 @@ class _ModuleRepairer:
         from tlaverify.search.repair.lemmas import repair_invariants
 
         bench = self._bench
-        protected = frozenset(protected_names(version, self._outside))
+        protected = frozenset(list_protected_names(version, self._outside))
         baseline = version
 
         def run_guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
@@ -253,46 +255,46 @@ class _ModuleRepairer:
                 self._note(f"a repair was discarded, because its text cannot be read: {error}")
                 return version
             guard = Protection(baseline, protected, frozenset(self._allowed))
-            if after is not version and (objection := guard.objection(after)):
+            if after is not version and (objection := guard.find_objection(after)):
                 self._note(f"a repair was discarded, because {objection}")
                 return version
             return after
 
         structural = (add_cases, expand_new_definitions)
         for repair in reversed(structural) if version.generated else structural:
-            version = run_guarded(repair) if bench.suspects(version) else version
-        asked = self._options.assumed if bench.suspects(version) or version.generated else ()
-        version, assumptions = with_assumptions(bench, version, asked)
+            version = run_guarded(repair) if bench.list_suspects(version) else version
+        asked = self._options.assumed if bench.list_suspects(version) or version.generated else ()
+        version, assumptions = insert_assumptions(bench, version, asked)
         self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
-        if bench.suspects(version):
-            self._refute(version, _FIRST_STATES, [o.step for o in bench.suspects(version)])
-        version = run_guarded(add_citations) if bench.suspects(version) else version
-        if bench.failures(version):
+        if bench.list_suspects(version):
+            self._refute(version, _FIRST_STATES, [o.step for o in bench.list_suspects(version)])
+        version = run_guarded(add_citations) if bench.list_suspects(version) else version
+        if bench.list_failures(version):
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
 
-            self._refute(version, self._options.max_states, [o.step for o in bench.failures(version)])
+            self._refute(version, self._options.max_states, [o.step for o in bench.list_failures(version)])
             searches: tuple[Callable[[Workbench, Version], Version], ...] = (
                 remove_needless_steps,
                 lambda b, v: repair_invariants(b, v, protected, self._search),
                 prove_open_steps,
                 lambda b, v: regenerate(
-                    b, v, protected, lambda name: self._search(_without_proofs(v, name), name, ())
+                    b, v, protected, lambda name: self._search(_strip_proofs(v, name), name, ())
                 ),
             )
             for search in searches:
-                version = run_guarded(search) if bench.failures(version) else version
+                version = run_guarded(search) if bench.list_failures(version) else version
         version = (
-            run_guarded(lambda _, v: self._with_new_checks(v, protected)) if version.generated else version
+            run_guarded(lambda _, v: self._add_new_checks(v, protected)) if version.generated else version
         )
-        return without_unused(bench, version, assumptions)
+        return remove_unused(bench, version, assumptions)
 
     def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:
-        if (program := version.snapshot.program or self._head(version).snapshot.program) is None:
+        if (program := version.snapshot.program or self._read_head(version).snapshot.program) is None:
             return {}
         self._bench.read(version.text)
         bench, options = self._bench, self._options
-        users = dependents(bench.path, options.others)
-        elsewhere = [f for f in users if not _same(f.parent, bench.path.parent)]
+        users = list_dependents(bench.path, options.others)
+        elsewhere = [f for f in users if not _is_same_file(f.parent, bench.path.parent)]
         resources = resources_of(bench.prover.options.jobs, bench.prover.options.memory)
         models, errors = models_of(
             program, bench.workspace, bench.roots, options.skipped, elsewhere, resources=resources
@@ -304,7 +306,11 @@ class _ModuleRepairer:
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
         """Raise _False if a check of a model, or a theorem that rests on a failing step, is violated."""
-        module, thorough, names = version.module, states > _FIRST_STATES, doubtful_theorems(version, failing)
+        module, thorough, names = (
+            version.module,
+            states > _FIRST_STATES,
+            list_doubtful_theorems(version, failing),
+        )
         doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
             self._models.values(),
@@ -334,14 +340,14 @@ class _ModuleRepairer:
         bench.read(version.text)
         files = ModuleFiles([ModuleFile(bench.path, True, list(bench.roots))])
         project = add_cited(open_files(files, workspace=bench.workspace))
-        bench.suspects(version)
-        known = {o.id: bench.result(o) for o in project.obligations if not (o.omitted or o.refused)}
+        bench.list_suspects(version)
+        known = {o.id: bench.get_result(o) for o in project.obligations if not (o.omitted or o.refused)}
         run = run_project(project, bench.prover.options, bench.prover.pool, known=known)
         if run.interrupted:
             raise KeyboardInterrupt
         return run, theorems_of(project, run)
 
-    def _with_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
+    def _add_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
         """Add a theorem for each given proof, or else for each property of the model, if there is none."""
         bench, recipe = self._bench, recipe_of(version.text)
         for name, text in self._options.proofs.items():
@@ -354,7 +360,7 @@ class _ModuleRepairer:
         if self._options.proofs or "--property" in recipe.words or "--spec" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]
-        for model in (m for file, m in self._models.items() if named and _same(file, named[0])):
+        for model in (m for file, m in self._models.items() if named and _is_same_file(file, named[0])):
             claimed = (c for c in model.checks if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY))
             for check in (c for c in claimed if c.name not in recipe.unproved):
                 if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
@@ -362,7 +368,7 @@ class _ModuleRepairer:
                 outcomes = model.outcomes((), self._options.max_states, bench.status)
                 if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
                     raise _False(false)
-                if (proof := self._search(_without_proofs(version), check.name, ())) is None:
+                if (proof := self._search(_strip_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
                     version = self._add_check(version, check.name, proof, protected)
@@ -377,7 +383,7 @@ class _ModuleRepairer:
         from tlaverify.search.answers.subject import Question
 
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
-        text = self._with_own_model(text)
+        text = self._extend_own_model(text)
         for path, other in {**self._repairer.texts, bench.path: text}.items():
             workspace.edit(path, other)
         if (program := workspace.snapshot(bench.path, bench.roots).program) is None:
@@ -415,24 +421,26 @@ class _ModuleRepairer:
         present = {digest(a.statement, program.main) for a in program.main.assumes}
         unasked = [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]
         if (proof := prove_without(answer.attempt, unasked, workspace, bench.prover)) is None:
-            self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
+            self._note(
+                f"a proof was found that needs a new assumption; to add it: {_suggest_command(unasked)}"
+            )
             return None
         return write_single_proof(report, answer.check.name, proof, workspace, bench.prover)
 
     def _add_check(self, version: Version, name: str, proof: str, protected: Set[str]) -> Version:
         """Add the theorem for a check.  If the Toolbox's module defines the check, extend that, too."""
-        for text in dict.fromkeys((version.text, self._with_own_model(version.text))):
+        for text in dict.fromkeys((version.text, self._extend_own_model(version.text))):
             base = self._bench.read(text, version.changes)
-            larger = add_theorem(self._bench, base, theorem_name(name), proof, protected)
+            larger = add_theorem(self._bench, base, name_theorem(name), proof, protected)
             if larger.succeeds(version):
                 return larger
         self._note(f"the theorem for {name} could not be added")
         return version
 
-    def _with_own_model(self, text: str) -> str:
+    def _extend_own_model(self, text: str) -> str:
         """Extend the module of the model for which the proof was generated, so that a search can use it."""
         named = [self._bench.path.parent / name for name in recipe_of(text).values("--config")]
-        own = [m.model.module for file, m in self._models.items() if named and _same(file, named[0])]
+        own = [m.model.module for file, m in self._models.items() if named and _is_same_file(file, named[0])]
         if not own or not toolbox_specification(Path(own[0].path)):
             return text
         extended = extending(ModuleEditor(text).tree, text, [own[0].name])
@@ -459,17 +467,17 @@ _SYNTAX: Final = frozenset(
 """The codes of errors that no change of a specification's definitions can cause."""
 
 
-def _same(one: Path, other: Path) -> bool:
+def _is_same_file(one: Path, other: Path) -> bool:
     return os.path.realpath(one) == os.path.realpath(other)
 
 
-def _without_proofs(version: Version, kept: str = "") -> str:
+def _strip_proofs(version: Version, kept: str = "") -> str:
     """The text without its proofs, and with only the theorem ``kept``.
 
     The inductive invariants go, too.  Their conjuncts remain as predicates from which a search can start.
     """
     editor, stated = version.editor, [t.node for t in version.module.theorems if t.id in version.auxiliary]
-    steps = (given for given in map(premises, stated) if any(isinstance(p, ast.Box) for p in given))
+    steps = (given for given in map(list_premises, stated) if any(isinstance(p, ast.Box) for p in given))
     whole = {name_of(given[0]) for given in steps}
     edits = []
     for unit in editor.tree.units:
@@ -482,7 +490,7 @@ def _without_proofs(version: Version, kept: str = "") -> str:
     return editor.apply(edits)
 
 
-def _flags(formulas: Sequence[Term]) -> str:
+def _suggest_command(formulas: Sequence[Term]) -> str:
     import shlex
 
     from tlaverify.language.semantics.printing import ONE_LINE, show

@@ -34,16 +34,16 @@ class Occurrence:
         return Edit(self.start, self.start + len(self.name), new)
 
 
-def occurrences(editor: ModuleEditor) -> list[Occurrence]:
+def list_occurrences(editor: ModuleEditor) -> list[Occurrence]:
     """The identifiers that are used, bound or defined, in the order of the text; not fields or comments."""
     resolver = _Resolver(editor)
     resolver.visit(editor.tree, {})
     return sorted(resolver.found, key=lambda occurrence: occurrence.start)
 
 
-def binding_structure(editor: ModuleEditor) -> list[int | None]:
+def resolve_bindings(editor: ModuleEditor) -> list[int | None]:
     """For each identifier, the number of the one that binds it.  A correct renaming does not change this."""
-    found = occurrences(editor)
+    found = list_occurrences(editor)
     numbers: dict[int | None, int] = {occurrence.start: i for i, occurrence in enumerate(found)}
     return [numbers.get(occurrence.binder) for occurrence in found]
 
@@ -92,10 +92,10 @@ class _Resolver:
                     if isinstance(part, ast.Name):
                         outer = (p.name if isinstance(p, ast.Name) else "" for p in node.path[:i])
                         self._use(part.name, part.span, {}, "!".join(outer) + "!")
-                    self.visit(tuple(_parts(part)), scope)
+                    self.visit(tuple(_list_parts(part)), scope)
             case ast.Name() | ast.Arity() | ast.Assumption():
                 self._use(node.name, node.span, scope)
-                self.visit(tuple(_parts(node)), scope)
+                self.visit(tuple(_list_parts(node)), scope)
             case ast.Quant() | ast.SetMap() | ast.FnCons():
                 self.visit(node.body, self._bind_groups(node.binds, scope))
             case ast.Choose() | ast.SetFilter():
@@ -114,9 +114,9 @@ class _Resolver:
                 self.visit(node.proof, self._state(node.statement, scope))
             case ast.Steps():
                 for step in node.steps:
-                    scope = self._step(step, scope)
+                    scope = self._visit_step(step, scope)
             case ast.Node():
-                self.visit(tuple(_parts(node)), scope)
+                self.visit(tuple(_list_parts(node)), scope)
             case tuple():
                 for item in node:
                     self.visit(item, scope)
@@ -160,7 +160,7 @@ class _Resolver:
         self.visit(statement.prove, scope)
         return scope
 
-    def _step(self, step: ast.Step, scope: _Scope) -> _Scope:
+    def _visit_step(self, step: ast.Step, scope: _Scope) -> _Scope:
         """Visit a step with its proof.  Returns the scope of the following steps."""
         body, inside, after = step.body, scope, scope
         if isinstance(body, ast.Assertion):
@@ -180,5 +180,5 @@ class _Resolver:
         return after
 
 
-def _parts(node: ast.Node) -> Iterator[object]:
+def _list_parts(node: ast.Node) -> Iterator[object]:
     return (getattr(node, field.name) for field in fields(node) if field.compare)

@@ -13,32 +13,32 @@ from typing import TypeAlias
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
-from tlaverify.search.repair.scopes import occurrences
+from tlaverify.search.repair.scopes import list_occurrences
 
 Provable: TypeAlias = ast.Theorem | ast.Step
 NamedUnit: TypeAlias = ast.OpDef | ast.FnDef | ast.InstanceDef | ast.Assumption | ast.Theorem
 
 
-def names_in(*roots: ast.Node) -> set[str]:
+def collect_names(*roots: ast.Node) -> set[str]:
     """The identifiers, operators and step names that the nodes use."""
     return {n.name for root in roots for n in nodes(root) if isinstance(n, ast.Name)}
 
 
-def named_units(module: ast.Module) -> dict[str, NamedUnit]:
+def index_units(module: ast.Module) -> dict[str, NamedUnit]:
     return {u.name: u for u in module.units if isinstance(u, NamedUnit) and u.name}
 
 
-def used_by(names: Iterable[str], units: Mapping[str, ast.Node]) -> set[str]:
+def reach_names(names: Iterable[str], units: Mapping[str, ast.Node]) -> set[str]:
     """The names, with all that their units use, directly or not."""
     found = set(todo := list(names))
     for name in todo:  # grows during the iteration
-        new = names_in(units[name]) - found if name in units else set()
+        new = collect_names(units[name]) - found if name in units else set()
         found |= new
         todo += new
     return found
 
 
-def operands(node: ast.Node, operator: str) -> tuple[ast.Expr, ...]:
+def list_operands(node: ast.Node, operator: str) -> tuple[ast.Expr, ...]:
     """The arguments if the node applies the operator; else nothing."""
     head = node.path[0] if isinstance(node, ast.OpApp) and len(node.path) == 1 else None
     return head.args if isinstance(head, ast.Name) and head.name == operator else ()
@@ -50,58 +50,58 @@ def name_of(node: ast.Node | None) -> str:
     return head.name if isinstance(head, ast.Name) and not head.args else ""
 
 
-def conjuncts(node: ast.Expr) -> list[ast.Expr]:
+def list_conjuncts(node: ast.Expr) -> list[ast.Expr]:
     r"""The items of a list with the bullet ``/\``, or the operands of a chain of ``/\``."""
     if isinstance(node, ast.Junction) and node.op == "/\\":
         return list(node.items)
-    return [part for side in operands(node, "/\\") for part in conjuncts(side)] or [node]
+    return [part for side in list_operands(node, "/\\") for part in list_conjuncts(side)] or [node]
 
 
-def statement_of(node: Provable) -> ast.Expr | None:
+def get_statement(node: Provable) -> ast.Expr | None:
     """What a theorem or an assertion states; None for other steps."""
     if isinstance(node, ast.Theorem):
         return node.statement
     return node.body.statement if isinstance(node.body, ast.Assertion) else None
 
 
-def premises(node: Provable) -> list[ast.Node]:
+def list_premises(node: Provable) -> list[ast.Node]:
     r"""The assumptions of ``ASSUME A, B PROVE G`` or ``A /\ B => G``, or the condition of a CASE."""
     body = node.body if isinstance(node, ast.Step) else None
     if isinstance(body, ast.CaseStep):
         return [body.condition]
-    statement = body.statement if isinstance(body, ast.Suffices) else statement_of(node)
+    statement = body.statement if isinstance(body, ast.Suffices) else get_statement(node)
     if isinstance(statement, ast.AssumeProve):
         return list(statement.assumes)
-    sides = () if statement is None else operands(statement, "=>")
-    return list(conjuncts(sides[0])) if sides else []
+    sides = () if statement is None else list_operands(statement, "=>")
+    return list(list_conjuncts(sides[0])) if sides else []
 
 
-def goal_of(node: Provable) -> ast.Expr | None:
+def get_goal(node: Provable) -> ast.Expr | None:
     """The conclusion of a theorem or an assertion."""
-    statement = statement_of(node)
+    statement = get_statement(node)
     if isinstance(statement, ast.AssumeProve):
         return statement.prove
-    return None if statement is None else (operands(statement, "=>") or (statement,))[-1]
+    return None if statement is None else (list_operands(statement, "=>") or (statement,))[-1]
 
 
-def predicate_of(node: Provable) -> str:
+def get_predicate(node: Provable) -> str:
     """``P`` if the conclusion is ``P`` or ``P'``; else the empty string."""
-    goal = goal_of(node)
-    return "" if goal is None else name_of((operands(goal, "'") or (goal,))[0])
+    goal = get_goal(node)
+    return "" if goal is None else name_of((list_operands(goal, "'") or (goal,))[0])
 
 
-def substeps(node: Provable) -> tuple[ast.Step, ...]:
+def list_substeps(node: Provable) -> tuple[ast.Step, ...]:
     return node.proof.steps if isinstance(node.proof, ast.Steps) else ()
 
 
-def new_labels(steps: Iterable[ast.Step]) -> Iterator[str]:
+def generate_new_labels(steps: Iterable[ast.Step]) -> Iterator[str]:
     """Numbers that no step of the list has."""
     number = max((int(s.id.label) for s in steps if s.id.label and s.id.label.isdecimal()), default=0)
     while True:
         yield str(number := number + 1)
 
 
-def last_named(steps: Iterable[ast.Step]) -> ast.Step:
+def find_last_named(steps: Iterable[ast.Step]) -> ast.Step:
     """The last step with a label before the QED."""
     return [s for s in steps if s.id.label and not isinstance(s.body, ast.Qed)][-1]
 
@@ -122,7 +122,7 @@ def rename_symbols(editor: ModuleEditor, names: Mapping[str, str], qualifier: st
 
     Bound variables keep their names.
     """
-    free = (o for o in occurrences(editor) if o.binder is None and o.qualifier == qualifier)
+    free = (o for o in list_occurrences(editor) if o.binder is None and o.qualifier == qualifier)
     yield from (o.rename(names[o.name]) for o in free if o.name in names)
     yield from () if qualifier else editor.rename_in_comments(names)
 
@@ -143,33 +143,33 @@ class Induction:
 
     @property
     def conjuncts(self) -> list[ast.Expr]:
-        return [] if self.definition is None else conjuncts(self.definition.body)
+        return [] if self.definition is None else list_conjuncts(self.definition.body)
 
     @property
     def sides(self) -> tuple[Provable, ...]:
         return (self.consecution,) if self.initiation is None else (self.initiation, self.consecution)
 
-    def steps(self, side: Provable) -> dict[str, ast.Step]:
+    def find_steps(self, side: Provable) -> dict[str, ast.Step]:
         """The steps of the initiation or the consecution that prove one conjunct each, by its name."""
         names = set(map(name_of, self.conjuncts)) - {""}
-        return {predicate_of(s): s for s in substeps(side) if s.id.label and predicate_of(s) in names}
+        return {get_predicate(s): s for s in list_substeps(side) if s.id.label and get_predicate(s) in names}
 
 
-def inductions(module: ast.Module) -> list[Induction]:
+def list_inductions(module: ast.Module) -> list[Induction]:
     """The inductive invariants that the module's proofs establish, in the order of the text."""
     theorems = [u for u in module.units if isinstance(u, ast.Theorem)]
-    every: list[Provable] = [node for t in theorems for node in list[Provable]((t, *substeps(t)))]
-    stated = [node for node in every if predicate_of(node)]
-    units, found = named_units(module), []
+    every: list[Provable] = [node for t in theorems for node in list[Provable]((t, *list_substeps(t)))]
+    stated = [node for node in every if get_predicate(node)]
+    units, found = index_units(module), []
     for node in stated:
-        name, given, goal = predicate_of(node), premises(node), goal_of(node)
-        if goal and operands(goal, "'") and any(isinstance(p, ast.Box) for p in given):
+        name, given, goal = get_predicate(node), list_premises(node), get_goal(node)
+        if goal and list_operands(goal, "'") and any(isinstance(p, ast.Box) for p in given):
             initial = (
                 n
                 for n in stated
-                if name_of(goal_of(n)) == name and any("Init" in x for x in names_in(*premises(n)))
+                if name_of(get_goal(n)) == name and any("Init" in x for x in collect_names(*list_premises(n)))
             )
-            other = (n for n in stated if name_of(goal_of(n)) == name and len(premises(n)) == 1)
+            other = (n for n in stated if name_of(get_goal(n)) == name and len(list_premises(n)) == 1)
             unit = units.get(name)
             if name in map(name_of, given):
                 definition = unit if isinstance(unit, ast.OpDef) else None

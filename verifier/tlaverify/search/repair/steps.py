@@ -11,7 +11,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import proof_contexts
 from tlaverify.search.proof_search.open_step import prove_step
 from tlaverify.search.proof_search.prover import BudgetedProver
-from tlaverify.search.repair.removal import without_steps
+from tlaverify.search.repair.removal import remove_steps
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _STEP_SECONDS: Final = 10.0
@@ -24,14 +24,14 @@ _DEPTH: Final = 3
 
 def remove_needless_steps(bench: Workbench, version: Version) -> Version:
     """Remove each failing step without substeps if all steps that cite it hold without it."""
-    for name in reversed(_failing_steps(bench, version)):  # the ids of earlier steps stay valid
+    for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier steps stay valid
         step, parent = version.nodes.get(name), version.nodes.get(name.rpartition("!")[0])
         if parent is None or not isinstance(step, ast.Step) or isinstance(step.proof, ast.Steps):
             continue
         if isinstance(step.body, ast.Assertion | ast.CaseStep):
-            edits = without_steps(version.editor, parent, lambda s, step=step: s is step)  # type: ignore[misc]
+            edits = remove_steps(version.editor, parent, lambda s, step=step: s is step)  # type: ignore[misc]
             trial = bench.edit(version, edits, f"{name}: removed, because it fails and nothing needs it")
-            whole = trial.readable and not bench.suspects(trial, name.rpartition("!")[0])
+            whole = trial.readable and not bench.list_suspects(trial, name.rpartition("!")[0])
             version = trial if whole and bench.improves(version, trial) else version
     return version
 
@@ -39,7 +39,7 @@ def remove_needless_steps(bench: Workbench, version: Version) -> Version:
 def prove_open_steps(bench: Workbench, version: Version) -> Version:
     """Replace each failing BY by a proof from the search of ``verify prove``."""
     misses = 0
-    for name in reversed(_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
+    for name in reversed(_list_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
         node = version.nodes.get(name)
         if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
             continue
@@ -56,22 +56,24 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
                 name,
                 searcher,
                 _DEPTH,
-                unproved=_unproved_theorems(bench, version),
+                unproved=_list_unproved_theorems(bench, version),
                 watch=lambda step: bench.status(f"looking for a proof of {step}"),
             )
             if found is not None:
                 trial = bench.edit(version, [version.editor.prove(node, found)], f"{name}: new proof")
-                if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.failures(trial)):
+                if trial.succeeds(version) and not any(
+                    covers(name, o.step) for o in bench.list_failures(trial)
+                ):
                     version = trial
         misses += version is before
     return version
 
 
-def _failing_steps(bench: Workbench, version: Version) -> list[str]:
-    return list(dict.fromkeys(o.step for o in bench.failures(version)))
+def _list_failing_steps(bench: Workbench, version: Version) -> list[str]:
+    return list(dict.fromkeys(o.step for o in bench.list_failures(version)))
 
 
-def _unproved_theorems(bench: Workbench, version: Version) -> set[str]:
+def _list_unproved_theorems(bench: Workbench, version: Version) -> set[str]:
     """The names of the theorems with a step that fails or has no proof."""
     omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
-    return {o.step.split("!")[1] for o in (*bench.failures(version), *omitted)}
+    return {o.step.split("!")[1] for o in (*bench.list_failures(version), *omitted)}

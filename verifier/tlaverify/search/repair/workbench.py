@@ -21,7 +21,7 @@ from tlaverify.obligations.outline import step_names
 from tlaverify.search.engine.checker import Checker
 from tlaverify.search.engine.effort import FIRST_PASSES
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.repair.statements import Provable, substeps
+from tlaverify.search.repair.statements import Provable, list_substeps
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.result import Result
@@ -85,12 +85,12 @@ class Version:
 
         def walk(name: str, node: Provable) -> Iterator[tuple[str, Provable]]:
             yield name, node
-            for own, step in zip(step_names(substeps(node)), substeps(node), strict=True):
+            for own, step in zip(step_names(list_substeps(node)), list_substeps(node), strict=True):
                 yield from walk(f"{name}!{own}", step)
 
         return dict(x for t in self.module.theorems for x in walk(f"{self.module.name}!{t.id}", t.node))
 
-    def id_of(self, node: Provable) -> str:
+    def find_id(self, node: Provable) -> str:
         return next(name for name, other in self.nodes.items() if other is node)
 
 
@@ -133,29 +133,29 @@ class Workbench:
             if result.proved:
                 self._checker.remember(obligation, self._full, result)
 
-    def suspects(self, version: Version, step: str = "") -> list[Obligation]:
+    def list_suspects(self, version: Version, step: str = "") -> list[Obligation]:
         """The obligations that the first passes do not prove.  ``step`` selects those of one step."""
         chosen = [o for o in version.obligations if not step or covers(step, o.step)]
-        return [o for o, proved in zip(chosen, self.quickly(chosen), strict=True) if not proved]
+        return [o for o, proved in zip(chosen, self.prove_quickly(chosen), strict=True) if not proved]
 
-    def failures(self, version: Version) -> list[Obligation]:
+    def list_failures(self, version: Version) -> list[Obligation]:
         """The obligations that the whole portfolio does not prove."""
-        return [o for o in self.suspects(version) if not self.result(o).proved]
+        return [o for o in self.list_suspects(version) if not self.get_result(o).proved]
 
-    def quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
+    def prove_quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether each obligation is known to be proved, or is proved by the portfolio's first passes."""
-        new = [o for o in obligations if self._checker.known(o, self._quick) is None and not o.refused]
+        new = [o for o in obligations if self._checker.recall(o, self._quick) is None and not o.refused]
         stored = {} if self._stored is None or not new else self._stored.results(self.path, new)
         for obligation in (o for o in new if o.id in stored):
             for options in (self._quick, self._full):
                 self._checker.remember(obligation, options, stored[obligation.id])
         proved = [False] * len(obligations)
-        for index, result in self._checker.results(obligations, self._quick):
+        for index, result in self._checker.stream_results(obligations, self._quick):
             self.status(f"checking {result.step}")
             proved[index] = result.proved
         return proved
 
-    def result(self, obligation: Obligation) -> Result:
+    def get_result(self, obligation: Obligation) -> Result:
         """The obligation's result with the whole portfolio."""
         (result,) = self._checker.check([obligation], self._full)
         self.status(f"checking {obligation.step}")
@@ -163,4 +163,4 @@ class Workbench:
 
     def improves(self, before: Version, after: Version) -> bool:
         """Whether ``after`` has no more errors than ``before``, and fewer obligations that are not proved."""
-        return after.succeeds(before) and len(self.suspects(after)) < len(self.suspects(before))
+        return after.succeeds(before) and len(self.list_suspects(after)) < len(self.list_suspects(before))

@@ -14,9 +14,9 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import InferReport, ProofAttempt
 from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.invariance.outcome import ProofSummary, Synthesised, UsedLemma
-from tlaverify.search.repair.generate import GeneratedModule, theorem_for
+from tlaverify.search.repair.generate import GeneratedModule, find_theorem
 from tlaverify.search.repair.protected import digest
-from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.statements import collect_names, index_units, reach_names
 from tlaverify.search.repair.workbench import Version, Workbench
 
 
@@ -25,10 +25,10 @@ def describe_written(report: InferReport, generated: GeneratedModule, bench: Wor
     version, graph = generated.version, generated.graph
     if graph is None:  # the module has the searches' own proofs
         return report
-    results = tuple(map(bench.result, version.obligations))
+    results = tuple(map(bench.get_result, version.obligations))
 
     def describe(name: str, attempt: ProofAttempt) -> ProofAttempt:
-        theorem = theorem_for(version, report, name)
+        theorem = find_theorem(version, report, name)
         assert theorem is not None  # the certificate has found it
         support = _find_support(version, theorem)
         assumptions = _list_assumptions(report, attempt, version, support)
@@ -57,7 +57,7 @@ def describe_written(report: InferReport, generated: GeneratedModule, bench: Wor
 
 def find_unreported_assumptions(report: InferReport, name: str, version: Version) -> list[str]:
     """The module's own ASSUMEs on which the check's theorem rests, although the report does not list them."""
-    attempt, theorem = report.proofs[name], theorem_for(version, report, name)
+    attempt, theorem = report.proofs[name], find_theorem(version, report, name)
     if theorem is None:
         return []
     module, support, program = version.module, _find_support(version, theorem), attempt.checked.module.program
@@ -68,8 +68,8 @@ def find_unreported_assumptions(report: InferReport, name: str, version: Version
 
 def _find_support(version: Version, theorem: ast.Theorem) -> set[str]:
     """The names of the theorem and of the module's units on which it rests."""
-    units = named_units(version.editor.tree)
-    return {theorem.name or "", *(used_by(names_in(theorem), units) & units.keys())}
+    units = index_units(version.editor.tree)
+    return {theorem.name or "", *(reach_names(collect_names(theorem), units) & units.keys())}
 
 
 def _list_assumptions(

@@ -6,7 +6,7 @@ from collections.abc import Container
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
 OTHER_FACTS: Final = (
@@ -18,14 +18,14 @@ OTHER_FACTS: Final = (
 COUNTING_FACTS: Final = frozenset(FIRST_FACTS).union(*OTHER_FACTS)
 
 
-def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
+def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     """Corollaries of FiniteSetTheorems with their proofs, by name. Their variables avoid ``taken``."""
-    s, t, u, x, y = (unused_name(name, taken) for name in "STUxy")
+    s, t, u, x, y = (pick_unused_name(name, taken) for name in "STUxy")
     single, two = rf"\A {x}, {y} \in {s} : {x} = {y}", f"Cardinality({s}) = 2"
     pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
     more = [rf"{x} \in {t}", rf"{s} \subseteq {t}", rf"{t} \subseteq {s} \cup {{{x}}}"]
 
-    def via(claim: str, proof: Draft, *facts: str) -> StepsProof:
+    def prove_via(claim: str, proof: Draft, *facts: str) -> StepsProof:
         return StepsProof(
             (
                 DraftStep("1", f"ASSUME NEW {s}, {claim}", proof),
@@ -49,7 +49,9 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     return {
         "AtMostOneElement": (
             rf"\A {s} : ({single}) => Cardinality({s}) <= 1",
-            via(rf"{single}, {s} # {{}} PROVE \E {x} : {s} = {{{x}}}", itself, "FS_EmptySet", "FS_Singleton"),
+            prove_via(
+                rf"{single}, {s} # {{}} PROVE \E {x} : {s} = {{{x}}}", itself, "FS_EmptySet", "FS_Singleton"
+            ),
         ),
         "PartIsFinite": (
             f"\\A {s}, {t} : IsFiniteSet({t}) /\\ {s} \\subseteq {t}\n"
@@ -59,7 +61,7 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
         "OneElementMore": (
             f"\\A {s}, {t}, {x} : IsFiniteSet({s}) /\\ {x} \\notin {s} /\\ {given}\n"
             f"  => Cardinality({t}) = Cardinality({s}) + 1",
-            via(
+            prove_via(
                 rf"NEW {t}, NEW {x}, {', '.join(more)} PROVE {t} = {s} \cup {{{x}}}", itself, "FS_AddElement"
             ),
         ),
@@ -72,6 +74,6 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
         ),
         "TwoElements": (
             rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",
-            via(f"IsFiniteSet({s}), {two} PROVE {pair}", pick_both),
+            prove_via(f"IsFiniteSet({s}), {two} PROVE {pair}", pick_both),
         ),
     }

@@ -102,12 +102,12 @@ def _state_in(element: Term, whole: Term) -> Term:
     return builtin("\\in", element, whole)
 
 
-def _for_each(domain: Term, claim: Callable[[Term], Term]) -> Term:
+def _state_for_each(domain: Term, claim: Callable[[Term], Term]) -> Term:
     element = fresh("e")
     return forall([Bound(element, domain)], claim(ref(element)))
 
 
-def _unless_empty(sequence: Term, claims: Sequence[Term]) -> Term:
+def _state_unless_empty(sequence: Term, claims: Sequence[Term]) -> Term:
     return builtin("=>", negation(builtin("=", sequence, builtin("<<>>"))), conjunction(claims))
 
 
@@ -135,7 +135,7 @@ class _Laws:
         guess, whole, start = replace(self, other_end=step), self.fold.range, self._own_start
         if self.fold.over == "set" or self.fold.from_last:
             return guess._state_law(whole, start)
-        return _for_each(
+        return _state_for_each(
             builtin("DOMAIN", whole),
             lambda i: guess._state_addition(whole, builtin("APPLY", whole, i), start),
         )
@@ -169,12 +169,14 @@ class _Laws:
         if self.other_end is None:
             return conjunction(claims)
         if fold.over == "set":
-            claims.append(_for_each(whole, lambda element: self._state_removal(whole, element, start)))
+            claims.append(_state_for_each(whole, lambda element: self._state_removal(whole, element, start)))
         elif fold.from_last:
-            claims.append(_unless_empty(whole, [self._state_removal(whole, builtin("Head", whole), start)]))
+            claims.append(
+                _state_unless_empty(whole, [self._state_removal(whole, builtin("Head", whole), start)])
+            )
         else:
             claims.append(
-                _for_each(self.elements, lambda element: self._state_addition(whole, element, start))
+                _state_for_each(self.elements, lambda element: self._state_addition(whole, element, start))
             )
         return conjunction(claims)
 
@@ -193,11 +195,11 @@ class _Laws:
                 [builtin("\\subseteq", whole, self.elements), Apply(IS_FINITE, (whole,))],
                 builtin("{}"),
             )
-            more = _for_each(
+            more = _state_for_each(
                 builtin("\\", self.elements, whole), lambda e: self._state_addition(whole, e, start)
             )
         elif fold.from_last:
-            more = _for_each(
+            more = _state_for_each(
                 self.elements,
                 lambda e: builtin(
                     "=", fold.apply_to(builtin("Append", whole, e)), self._unfold(e, whole, start)
@@ -206,7 +208,7 @@ class _Laws:
         else:
             head, tail = builtin("Head", whole), builtin("Tail", whole)
             equation = builtin("=", fold.call, self._unfold(head, tail, start))
-            more = _unless_empty(whole, [equation, self._state_law(tail, fold.take_step(head, start))])
+            more = _state_unless_empty(whole, [equation, self._state_law(tail, fold.take_step(head, start))])
         if_empty = builtin("=>", builtin("=", whole, empty), builtin("=", fold.call, start))
         return conjunction(
             [if_empty, builtin("=>", conjunction(given), conjunction([self._state_law(whole, start), more]))]
@@ -246,9 +248,11 @@ class _Laws:
                 builtin("Tail", whole), element, fold.take_step(builtin("Head", whole), start)
             ),
             "ADDITION": self._state_addition(fold.range, element, self._own_start),
-            "CLOSED": _for_each(
+            "CLOSED": _state_for_each(
                 self.elements,
-                lambda e: _for_each(self.result, lambda v: _state_in(fold.take_step(e, v), self.result)),
+                lambda e: _state_for_each(
+                    self.result, lambda v: _state_in(fold.take_step(e, v), self.result)
+                ),
             ),
             **dict.fromkeys(("START", "OWN_START", "NEW_START", "EVERY_START"), ""),
         }

@@ -36,7 +36,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 _MAX_NODES: Final = 700
 """An action or an invariant that has more nodes when it is written out is slow to encode and to solve."""
@@ -61,22 +61,22 @@ class Helpers(Enum):
 @lru_cache(maxsize=16)
 def is_large(system: TransitionSystem) -> bool:
     """Whether a circuit or a query for the whole next-state relation takes seconds."""
-    return written_size(system.next, system.own, ()) > _SMALL_NODES
+    return measure_written_size(system.next, system.own, ()) > _SMALL_NODES
 
 
 @lru_cache(maxsize=16)
-def large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -> tuple[Symbol, ...]:
+def find_large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -> tuple[Symbol, ...]:
     """The definitions that make an action or an invariant large."""
     primed = symbols_in(conjunction(invariants), system.definitions)
     found: dict[Symbol, None] = {}
     for formula in (*(action.closed for action in system.actions), *invariants):
-        size = written_size(formula, system.own, ())
+        size = measure_written_size(formula, system.own, ())
         for symbol in symbols_in(formula, system.definitions) if size > _MAX_NODES else ():
             # The equation of a state function says nothing about its value in the next state.
             has_equation = symbol.level is Level.CONSTANT or symbol not in primed
             if not has_equation or not _is_helper(symbol, system):
                 continue
-            if written_size(formula, system.own, [symbol]) <= _MAX_REMAINDER * size:
+            if measure_written_size(formula, system.own, [symbol]) <= _MAX_REMAINDER * size:
                 found[symbol] = None
     return tuple(found)
 
@@ -99,17 +99,19 @@ def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
     return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
 
 
-def written_size(term: Term, definitions: Mapping[Symbol, Definition], symbols: Container[Symbol]) -> int:
+def measure_written_size(
+    term: Term, definitions: Mapping[Symbol, Definition], symbols: Container[Symbol]
+) -> int:
     """The number of nodes of the term if LETs and all definitions except ``symbols`` are written out."""
     known: dict[tuple[Symbol, tuple[int, ...]], int] = {}
 
-    def size(term: Term, sizes: Mapping[Symbol, int]) -> int:
+    def measure_size(term: Term, sizes: Mapping[Symbol, int]) -> int:
         """``sizes`` has the size of the value of each parameter and LET definition."""
         if isinstance(term, Let):
             for local in term.defs:
-                sizes = {**sizes, local.symbol: size(local.body, sizes)}
-            return size(term.body, sizes)
-        parts = tuple(size(child, sizes) for child in children(term))
+                sizes = {**sizes, local.symbol: measure_size(local.body, sizes)}
+            return measure_size(term.body, sizes)
+        parts = tuple(measure_size(child, sizes) for child in children(term))
         if not isinstance(term, Apply):
             return 1 + sum(parts)
         definition = definitions.get(term.op)
@@ -117,13 +119,15 @@ def written_size(term: Term, definitions: Mapping[Symbol, Definition], symbols: 
             # The encoding of CASE repeats its tests, because TLA+ does not order the arms.
             return sizes.get(term.op, 1) + sum(parts) * (2 if term.op.name == "CASE" else 1)
         if (term.op, parts) not in known:
-            known[term.op, parts] = size(definition.body, dict(zip(definition.params, parts, strict=True)))
+            known[term.op, parts] = measure_size(
+                definition.body, dict(zip(definition.params, parts, strict=True))
+            )
         return known[term.op, parts]
 
-    return size(term, {})
+    return measure_size(term, {})
 
 
-def unexpanded(system: TransitionSystem, large: Iterable[Symbol], helpers: Helpers) -> list[Symbol]:
+def list_unexpanded(system: TransitionSystem, large: Iterable[Symbol], helpers: Helpers) -> list[Symbol]:
     """The definitions that a step does not expand."""
     if helpers is Helpers.EXPANDED:
         return []
@@ -145,9 +149,9 @@ def _builds_function(term: Term, system: TransitionSystem) -> bool:
     return isinstance(head, Bind) and head.binder is Binder.FUNCTION
 
 
-def defining_equation(definition: Definition, taken: Container[str]) -> Term:
+def state_defining_equation(definition: Definition, taken: Container[str]) -> Term:
     r"""``\A x : Op(x) = body``, with variables whose names are not in ``taken``."""
-    variables = [fresh(unused_name(parameter.name, taken)) for parameter in definition.params]
+    variables = [fresh(pick_unused_name(parameter.name, taken)) for parameter in definition.params]
     arguments = tuple(map(ref, variables))
     equation = builtin("=", Apply(definition.symbol, arguments), expand_call(definition, arguments))
     return forall([Bound(variable, None) for variable in variables], equation)

@@ -10,12 +10,12 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Term, is_builtin_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS
-from tlaverify.search.infer.problem.counting import counted_sets, counts_state
+from tlaverify.search.infer.problem.counting import counts_state, list_counted_sets
 
 
 def _compares_sizes(term: Term, system: TransitionSystem) -> bool:
     """Whether the term compares two sizes, as in ``2 * Cardinality(votes) > Cardinality(Node)``."""
-    return is_builtin_of(term, ("<", "<=")) and all(any(counted_sets(a, system.own)) for a in term.args)
+    return is_builtin_of(term, ("<", "<=")) and all(any(list_counted_sets(a, system.own)) for a in term.args)
 
 
 def _says_finite(term: Term, system: TransitionSystem) -> bool:
@@ -40,7 +40,7 @@ TRIGGERS: Final[tuple[tuple[Callable[[Term, TransitionSystem], bool], tuple[str,
 """Names without ``FS_`` are corollaries, which the proof states and proves (``finite_sets.corollaries``)."""
 
 
-def triggered_facts(formulas: Iterable[Term], system: TransitionSystem) -> list[tuple[str, ...]]:
+def list_triggered_facts(formulas: Iterable[Term], system: TransitionSystem) -> list[tuple[str, ...]]:
     """The groups of theorems for which the formulas, or their definitions, have a trigger."""
     terms = [term for whole in reached(formulas, system.own) for term in subterms(whole)]
     return [facts for is_trigger, facts in TRIGGERS if any(is_trigger(term, system) for term in terms)]

@@ -29,7 +29,7 @@ from tlaverify.search.graph.facts.folds import guess_fold_facts
 from tlaverify.search.graph.facts.sums import write_sum_facts
 from tlaverify.search.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.search.infer.grammar.choices import ChoiceOperator, choose_extremum, find_choices
-from tlaverify.search.infer.grammar.equations import cardinality_of, is_known_finite
+from tlaverify.search.infer.grammar.equations import find_cardinality, is_known_finite
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import FoldCall, find_folds
 from tlaverify.search.infer.problem.problem import Problem
@@ -47,7 +47,7 @@ def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
     """The sites in a formula for which there may be facts."""
 
     def read_count(term: Term) -> Bind | None:
-        if not isinstance(term, Apply) or term.op != cardinality_of(system):
+        if not isinstance(term, Apply) or term.op != find_cardinality(system):
             return None
         counted = unfold_head(term.args[0], system.definitions)
         if not isinstance(counted, Bind) or counted.binder is not Binder.FILTER:
@@ -58,7 +58,7 @@ def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
 
     uses: dict[Site, Use] = dict(find_folds([formula], system))
     uses |= {choice.site: choice for choice in find_choices((formula,), system)}
-    if cardinality_of(system) in symbols_in(formula, system.definitions):
+    if find_cardinality(system) in symbols_in(formula, system.definitions):
         # The encoder knows the sizes of sets without bound variables.
         sites = find_sites([formula], system.definitions, read_count)
         uses |= {site: counted for site in sites if site.scope and (counted := read_count(site.term))}
@@ -134,7 +134,7 @@ def _list_bounds(
     candidates, element = writer.refer("T"), fresh("e")
     each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
     types, system = writer.list_hypotheses([choice.site.term]), writer.problem.system
-    is_finite, has_finite_sets = Apply(IS_FINITE, (candidates,)), cardinality_of(system) is not None
+    is_finite, has_finite_sets = Apply(IS_FINITE, (candidates,)), find_cardinality(system) is not None
     is_filtered = not least and choice.list_limits(system.definitions, ())
     limits = [
         (types, upper, forall(each, builtin("<=", number, writer.refer("n"))))

@@ -16,7 +16,7 @@ from tlaverify.kernel.rewrite import beta, canonical, children, subterms
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, free_name, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.expand import Expander
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 SELECT_SEQ: Final = "Sequences", "SelectSeq"
 """The module and the name of the operator."""
@@ -50,7 +50,7 @@ PROVE
 """The first two positions are spelled out, because a claim about the length alone mentions no element."""
 
 
-def selection_units(
+def write_selection_units(
     system: TransitionSystem, formulas: Iterable[Term], taken: Container[str], write: Callable[[Term], str]
 ) -> tuple[list[ModuleUnit], list[ModuleUnit]]:
     """The general theorem, which the standard library lacks, and one for each test in the formulas.
@@ -58,16 +58,16 @@ def selection_units(
     taken  the names that the module has.
     write  prints a term in one line.
     """
-    names = {name: unused_name(name, taken) for name in _NAMES}
+    names = {name: pick_unused_name(name, taken) for name in _NAMES}
     proof = ByProof((names["SelectSeqPositions"],), (names["SelectionMap"],))
     statements = _state_theorems(system, formulas, names["SelectedIndices"], taken, write)
     own = [
-        ModuleUnit("THEOREM", unused_name(f"Selection{i}", taken), s, proof)
+        ModuleUnit("THEOREM", pick_unused_name(f"Selection{i}", taken), s, proof)
         for i, s in enumerate(statements, 1)
     ]
     if not own:
         return [], []
-    rules = unused_name("InductionRules", taken)  # EXTENDS could clash with the user's names
+    rules = pick_unused_name("InductionRules", taken)  # EXTENDS could clash with the user's names
     template = (files(__package__) / "selection_proof.txt").read_text(encoding="utf-8")
     general = template_units(template, names | {"NatInduction": f"{rules}!NatInduction"})
     return [

@@ -11,8 +11,8 @@ from typing import Any, Final, NamedTuple
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.samples.columns import tuple_getter
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.columns import make_tuple_getter
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +73,7 @@ class Lemma:
         self.literals: Final = tuple(
             Literal(x.atom, tuple(place[v] for v in x.variables), x.positive) for x in literals
         )
-        self.key: Final = self._key()
+        self.key: Final = self._compute_key()
         charge(Operation.LEARNER_NODE, 2 * len(literals))
         self._hash: Final = hash(self.key)
         self._instances: Final[dict[Sample, list[tuple[int, int]]]] = {}
@@ -84,7 +84,7 @@ class Lemma:
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Lemma) and self.key == other.key
 
-    def _key(self) -> tuple[Any, ...]:
+    def _compute_key(self) -> tuple[Any, ...]:
         uses = [(v, (x.atom.index, i, x.positive)) for x in self.literals for i, v in enumerate(x.variables)]
         # only variables that stand in the same places can be exchanged
         names = [f"{s!r} {sorted(p for v, p in uses if v == n)}" for n, s in enumerate(self.sorts)]
@@ -112,7 +112,7 @@ class Lemma:
             literals += 0.5 if literal.atom.quantified else 0.0
         return (literals + 0.5 * len(self.guards), len(self.sorts), repr(self.key))
 
-    def instances(self, sample: Sample) -> list[tuple[int, int]]:
+    def list_instances(self, sample: Sample) -> list[tuple[int, int]]:
         """The ground cubes that the lemma denies, as bit vectors (true atoms, false atoms)."""
         found = self._instances.get(sample)
         if found is None:
@@ -121,8 +121,8 @@ class Lemma:
         return found
 
     def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
-        literals = [(x, tuple_getter(x.variables)) for x in self.literals]
-        for elements in product(*(sample.elements(s) for s in self.sorts)):
+        literals = [(x, make_tuple_getter(x.variables)) for x in self.literals]
+        for elements in product(*(sample.list_elements(s) for s in self.sorts)):
             if self.guards and not all(g.holds(elements) for g in self.guards):
                 continue
             true = false = 0
@@ -137,16 +137,16 @@ class Lemma:
 
     def excludes(self, sample: Sample, row: int) -> bool:
         """Whether the lemma is false in a state. ``row`` has the bits of the state's true atoms."""
-        return any(row & true == true and not row & false for true, false in self.instances(sample))
+        return any(row & true == true and not row & false for true, false in self.list_instances(sample))
 
-    def violation(self, sample: Sample) -> tuple[tuple[Any, ...], int] | None:
+    def find_violation(self, sample: Sample) -> tuple[tuple[Any, ...], int] | None:
         """Find a counterexample: (values of the variables, index of a sampled state).
 
         Each variable must occur in a literal.
         """
         values: list[Any] = [None] * len(self.sorts)
         levels, columns, index = self._levels, sample.columns, sample.index
-        elements = [sample.elements(sort) for sort in self.sorts]
+        elements = [sample.list_elements(sort) for sort in self.sorts]
 
         def search(states: int, depth: int) -> int:
             """A bit of a state in which the remaining literals are true, for some values of new variables."""
@@ -176,22 +176,24 @@ class Lemma:
             known.update(new)
             ready = [g for g in waiting if g.left in known and g.right in known]
             waiting = tuple(g for g in waiting if g.left not in known or g.right not in known)
-            levels.append(_Level(literal, tuple_getter(literal.variables), new, ready))
+            levels.append(_Level(literal, make_tuple_getter(literal.variables), new, ready))
         return levels
 
     def holds_in(self, sample: Sample) -> bool:
         """Whether the lemma is true in all states of the sample."""
         used = {v for x in self.literals for v in x.variables}
         if len(used) == len(self.sorts) and sample not in self._instances:
-            return self.violation(sample) is None  # most candidates are false, and never need all instances
-        for true, false in self.instances(sample):
+            return (
+                self.find_violation(sample) is None
+            )  # most candidates are false, and never need all instances
+        for true, false in self.list_instances(sample):
             states = sample.all
-            for bit in ones(true):
+            for bit in list_ones(true):
                 states &= sample.columns[bit]
                 if not states:
                     break
             else:
-                for bit in ones(false):
+                for bit in list_ones(false):
                     states &= ~sample.columns[bit]
                     if not states:
                         break
@@ -211,7 +213,7 @@ class TypeLemma(Lemma):
         self.formula: Final = builtin("\\in", ref(variable), type_)
         super().__init__((), (), ())
 
-    def _key(self) -> tuple[Any, ...]:
+    def _compute_key(self) -> tuple[Any, ...]:
         return (self.variable,)
 
     def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:

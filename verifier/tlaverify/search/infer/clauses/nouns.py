@@ -26,12 +26,12 @@ _SHORT: Final = 3
 """Shorter strings, such as ``"a2"``, say too little alone, so the name of the variable comes first."""
 
 
-def camel(name: str) -> str:
+def to_camel_case(name: str) -> str:
     """Convert ``vote_request_msg`` to ``VoteRequestMsg``."""
     return "".join(w[0].upper() + w[1:] for w in _WORD.findall(name.replace("_", " ")))
 
 
-def noun(term: Term, long: bool = False) -> str:
+def choose_noun(term: Term, long: bool = False) -> str:
     """Describe the state predicate in words of the module, or return "".
 
     long  whether to include the variable's name for a value, and the constant arguments of a function.
@@ -39,17 +39,17 @@ def noun(term: Term, long: bool = False) -> str:
     if isinstance(term, Bind):
         return _name_quantifier(term, long)
     if not isinstance(term, Apply):
-        return _head(term, long)
+        return _name_head(term, long)
     if is_builtin(term, "~"):
-        inner = noun(term.args[0], long)
+        inner = choose_noun(term.args[0], long)
         return f"Not{inner}" if inner else ""
     if is_builtin(term, "/\\") and is_guard(term.args[0]):
-        return noun(conjunction(term.args[1:]), long)
+        return choose_noun(conjunction(term.args[1:]), long)
     if is_builtin_of(term, ("/\\", "\\/")):
-        return "".join(first_words([noun(t, long) for t in term.args], 2))
+        return "".join(take_first_words([choose_noun(t, long) for t in term.args], 2))
     if is_builtin_of(term, _RELATIONS):
         return _name_relation(term.op.name, term.args, long)
-    return _head(term, long)
+    return _name_head(term, long)
 
 
 def is_guard(term: Term) -> bool:
@@ -61,10 +61,10 @@ def is_guard(term: Term) -> bool:
 
 def _name_relation(relation: str, sides: Sequence[Term], long: bool) -> str:
     left, right = sides
-    one, two = _head(left, long), _head(right, long)
+    one, two = _name_head(left, long), _name_head(right, long)
     if relation == "\\in" and is_builtin(right, "{}") and len(right.args) > 1 and one:
         return one  # one of several labels
-    if relation == "\\in" and (kinds := [camel(s) for s in _strings(left)]):
+    if relation == "\\in" and (kinds := [to_camel_case(s) for s in _list_strings(left)]):
         kind = "".join(kinds[: 2 if long else 1])
         return two + kind if kind[0].isdigit() else kind + two
     if relation == "=" and isinstance(right, Str):
@@ -86,11 +86,11 @@ def _name_relation(relation: str, sides: Sequence[Term], long: bool) -> str:
 
 def _name_quantifier(term: Bind, long: bool) -> str:
     r"""Name a quantified formula: ``AllReady`` for ``\A n \in Node : ready[n]``, or ``Quorum``."""
-    inner = noun(term.body, long)
+    inner = choose_noun(term.body, long)
     own = {b.symbol for b in term.bounds}
     ranged = {s for t in _binds(term.body) for b in t.bounds if b.domain is not None for s in b.domain.free}
     if own & ranged:
-        family = "".join(_head(b.domain, False) for b in term.bounds if b.domain is not None)
+        family = "".join(_name_head(b.domain, False) for b in term.bounds if b.domain is not None)
         return family + inner if long or not family else family
     whole = all(b.domain is not None and not b.domain.free for b in term.bounds)
     return f"All{inner}" if whole and inner and term.binder is Binder.FORALL else inner
@@ -105,24 +105,24 @@ def _binds(term: Term) -> Iterator[Bind]:
             yield from _binds(part)
 
 
-def _head(term: Term, long: bool) -> str:
+def _name_head(term: Term, long: bool) -> str:
     """The word for a value: the name of its variable, constant or definition, or the string itself."""
     if isinstance(term, Str):
-        return camel(term.value)
+        return to_camel_case(term.value)
     if isinstance(term, Num):
         return str(term.value)
     if not isinstance(term, Apply):
         return ""
     if is_builtin(term, "%"):
-        return f"{_head(term.args[0], long)}Mod{_head(term.args[1], long)}"
+        return f"{_name_head(term.args[0], long)}Mod{_name_head(term.args[1], long)}"
     if is_builtin(term, "APPLY"):
-        place = _head(term.args[1], long)
-        return _head(term.args[0], long) + (place if long or isinstance(term.args[1], Str) else "")
+        place = _name_head(term.args[1], long)
+        return _name_head(term.args[0], long) + (place if long or isinstance(term.args[1], Str) else "")
     if term.op.kind in (Kind.DEFINED, Kind.VARIABLE, Kind.CONSTANT):
-        return camel(term.op.name)
+        return to_camel_case(term.op.name)
     if term.op == builtin("TRUE").op or term.op == builtin("FALSE").op:
-        return camel(term.op.name.lower())
-    return "".join(first_words([_head(t, long) for t in term.args if not isinstance(t, Num)], 2))
+        return to_camel_case(term.op.name.lower())
+    return "".join(take_first_words([_name_head(t, long) for t in term.args if not isinstance(t, Num)], 2))
 
 
 def _is_part(term: Term) -> bool:
@@ -134,7 +134,7 @@ def _is_constant(term: Term) -> bool:
     return isinstance(term, Apply) and term.op.kind in (Kind.CONSTANT, Kind.DEFINED) and not term.args
 
 
-def _strings(term: Term) -> list[str]:
+def _list_strings(term: Term) -> list[str]:
     """The string literals in a record or tuple. In a message, they give its type."""
     if is_builtin(term, "REC"):
         return [v.value for v in term.args[1::2] if isinstance(v, Str)]
@@ -143,6 +143,6 @@ def _strings(term: Term) -> list[str]:
     return []
 
 
-def first_words(words: Iterable[str], most: int) -> list[str]:
+def take_first_words(words: Iterable[str], most: int) -> list[str]:
     """The first ``most`` different words that are not empty."""
     return list(dict.fromkeys(w for w in words if w))[:most]

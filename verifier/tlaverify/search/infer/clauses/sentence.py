@@ -8,7 +8,7 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 
 
-def sentence(lemma: Lemma) -> str:
+def write_sentence(lemma: Lemma) -> str:
     """Translate the lemma into English, without a full stop. Returns "" if it is too complex.
 
     Only lemmas with one variable, or with two variables of the same sort, are translated.
@@ -19,12 +19,12 @@ def sentence(lemma: Lemma) -> str:
     if len(sorts) == 2 and sorts[0] == sorts[1] and len(given) == 2 and not shown:
         one, two = given
         if [g.relation for g in lemma.guards] == ["#"] and one.atom is two.atom and len(one.variables) == 1:
-            what = _predicate(one)
+            what = _write_predicate(one)
             return f"at most one {sorts[0]} {what}" if what else ""
         return ""
     if len(sorts) != 1 or lemma.guards:
         return ""
-    conditions, results = [*map(_predicate, given)], [*map(_predicate, shown)]
+    conditions, results = [*map(_write_predicate, given)], [*map(_write_predicate, shown)]
     if not all((*conditions, *results)):
         return ""
     if not given:
@@ -35,22 +35,22 @@ def sentence(lemma: Lemma) -> str:
     return f"each {sorts[0]} that {' and '.join(conditions)} {' or '.join(results)}"
 
 
-def _predicate(literal: Literal) -> str:
+def _write_predicate(literal: Literal) -> str:
     """Translate a unary atom into a verb phrase such as ``is in owner``, or return ""."""
     atom = literal.atom
     if len(atom.parameters) != 1:
         return ""
     self, term = ref(atom.parameters[0]), atom.term
-    if is_builtin(term, "\\in") and term.args[0] == self and _plain(term.args[1], self):
+    if is_builtin(term, "\\in") and term.args[0] == self and _is_plain(term.args[1], self):
         return f"is in {show(term.args[1])}"
-    if is_builtin(term, "APPLY") and term.args[1] == self and _plain(term.args[0], self):
+    if is_builtin(term, "APPLY") and term.args[1] == self and _is_plain(term.args[0], self):
         return f"has {show(term.args[0])}"
-    if is_builtin(term, "=") and term.args[0] == self and _plain(term.args[1], self):
+    if is_builtin(term, "=") and term.args[0] == self and _is_plain(term.args[1], self):
         return f"is {show(term.args[1])}"
     if not is_builtin(term, "=") and not is_builtin(term, "\\in"):
         return ""
     left, right = term.args
-    if not is_builtin(left, "APPLY") or left.args[1] != self or not _plain(left.args[0], self):
+    if not is_builtin(left, "APPLY") or left.args[1] != self or not _is_plain(left.args[0], self):
         return ""
     if is_builtin(term, "\\in") and is_builtin(right, "{}") and all(isinstance(v, Str) for v in right.args):
         return f"has {show(left.args[0])} {enumerated([show(v) for v in right.args], 'or')}"
@@ -59,7 +59,7 @@ def _predicate(literal: Literal) -> str:
     return ""
 
 
-def _plain(term: Term, self: Term) -> bool:
+def _is_plain(term: Term, self: Term) -> bool:
     """Whether the term is a name of the module."""
     named = isinstance(term, Apply) and term.op.kind in (Kind.VARIABLE, Kind.CONSTANT, Kind.DEFINED)
     return named and isinstance(term, Apply) and not term.args and term != self

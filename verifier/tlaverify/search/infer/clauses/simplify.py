@@ -36,24 +36,24 @@ NUMBERS: Final = ("Nat", "Int")
 _TRUE: Final = builtin("TRUE")
 
 
-def simplified(lemma: Term, types: Sequence[Term] = (), fewer_variables: bool = True) -> Term:
+def simplify_lemma(lemma: Term, types: Sequence[Term] = (), fewer_variables: bool = True) -> Term:
     """``types`` are the formulas of the type invariant, with the definitions that it uses."""
-    lemma = _without_true(lemma)
+    lemma = _drop_true(lemma)
     if is_builtin(lemma, "/\\"):
-        return conjunction([simplified(part, types, fewer_variables) for part in lemma.args])
-    bounds, given, shown = clause_of(lemma)
-    given, shown = [*map(_positive, without_implied(given))], [*map(_positive, shown)]
+        return conjunction([simplify_lemma(part, types, fewer_variables) for part in lemma.args])
+    bounds, given, shown = split_clause(lemma)
+    given, shown = [*map(_push_negations, drop_implied(given))], [*map(_push_negations, shown)]
     if fewer_variables:
-        bounds, given = _over_records(bounds, given)
+        bounds, given = _quantify_over_records(bounds, given)
         for bound in tuple(bounds):
             symbol = bound.symbol
             is_in_domain = any(b.domain and symbol in b.domain.free for b in bounds)
-            if not is_in_domain and (value := _decisive_value(bound, given, shown)) is not None:
+            if not is_in_domain and (value := _find_decisive_value(bound, given, shown)) is not None:
                 given, shown = ([substitute(t, {symbol: value}) for t in side] for side in (given, shown))
                 given = [t for t in given if not (is_builtin_of(t, ("=", "<=")) and t.args[0] == t.args[1])]
                 bounds.remove(bound)
-    given, shown = _with_conditions_first(_with_equations(given), shown)
-    given, shown = ([_with_other_label(t, types) for t in side] for side in (given, shown))
+    given, shown = _put_conditions_first(_merge_inequalities(given), shown)
+    given, shown = ([_name_other_label(t, types) for t in side] for side in (given, shown))
     body = builtin("=>", conjunction(given), disjunction(shown)) if given else disjunction(shown)
     return _quantify(bounds, body)
 
@@ -68,28 +68,28 @@ def _quantify(bounds: list[Bound], body: Term) -> Term:
     return bind(Binder.FORALL, outer, _quantify(inner, body))
 
 
-def clause_of(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:
+def split_clause(lemma: Term) -> tuple[list[Bound], list[Term], list[Term]]:
     """The variables of the leading quantifiers, the premises, and the formulas one of which they imply."""
     bounds: list[Bound] = []
     while isinstance(lemma, Bind) and lemma.binder is Binder.FORALL:
         own, lemma = open_bind(lemma)
         bounds += own
-    return bounds, *_sides(lemma)
+    return bounds, *_split_sides(lemma)
 
 
-def _positive(formula: Term) -> Term:
+def _push_negations(formula: Term) -> Term:
     r"""Move negations inwards: ``\E q : b <= a`` for ``~\A q : a < b``."""
     if is_builtin(formula, "~"):
         inner = formula.args[0]
         if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
             bounds, body = open_bind(inner)
-            return bind(Binder.EXISTS, bounds, _positive(negation(body)))
-        return opposite(inner)
+            return bind(Binder.EXISTS, bounds, _push_negations(negation(body)))
+        return negate(inner)
     is_compound = isinstance(formula, Bind) or is_builtin_of(formula, ("/\\", "\\/"))
-    return map_children(formula, _positive) if is_compound else formula
+    return map_children(formula, _push_negations) if is_compound else formula
 
 
-def _over_records(bounds: list[Bound], given: list[Term]) -> tuple[list[Bound], list[Term]]:
+def _quantify_over_records(bounds: list[Bound], given: list[Term]) -> tuple[list[Bound], list[Term]]:
     r"""Replace each premise ``[from |-> c] \in sent`` by a variable ``m \in sent`` with ``m.from = c``."""
     tests = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[0], "REC") and t.args[0].free]
     bounds, given = [*bounds], [t for t in given if t not in tests]
@@ -102,20 +102,20 @@ def _over_records(bounds: list[Bound], given: list[Term]) -> tuple[list[Bound], 
     return bounds, given
 
 
-def _with_conditions_first(given: list[Term], shown: list[Term]) -> tuple[list[Term], list[Term]]:
+def _put_conditions_first(given: list[Term], shown: list[Term]) -> tuple[list[Term], list[Term]]:
     """Tests such as ``pc[p] = "cs"`` read best as premises, and a relation between values as the result."""
     relations = [t for t in given if is_builtin_of(t, ("=", *ORDERS)) and not _is_test(t) and _is_of_state(t)]
     tests = [t for t in shown if _is_test(t)]
     is_backwards = bool(given) and any(map(_has_label, tests)) and not any(map(_has_label, given))
     if relations or is_backwards or len(tests) < len(shown):
-        given, shown = [*map(opposite, tests), *given], [t for t in shown if t not in tests]
+        given, shown = [*map(negate, tests), *given], [t for t in shown if t not in tests]
     if given and not shown:
         last = next((t for t in relations if is_builtin_of(t, ORDERS)), (relations or given)[-1])
-        given, shown = [t for t in given if t is not last], [_positive(negation(last))]
+        given, shown = [t for t in given if t is not last], [_push_negations(negation(last))]
     return given, shown
 
 
-def _with_equations(given: list[Term]) -> list[Term]:
+def _merge_inequalities(given: list[Term]) -> list[Term]:
     """The premises with ``a = b`` in place of ``a <= b`` and ``b <= a``."""
     out: list[Term] = []
     for term in given:
@@ -126,7 +126,7 @@ def _with_equations(given: list[Term]) -> list[Term]:
     return out
 
 
-def _with_other_label(formula: Term, types: Sequence[Term]) -> Term:
+def _name_other_label(formula: Term, types: Sequence[Term]) -> Term:
     r"""Name the only other label: ``x = "b"`` for ``x # "a"``, or ``x # "c"`` for ``x \in {"a", "b"}``."""
     if is_builtin(formula, "\\in") and is_builtin(formula.args[1], "{}") and len(formula.args[1].args) > 1:
         subject, labels = formula.args[0], set(formula.args[1].args)
@@ -158,7 +158,7 @@ def _is_of_state(relation: Apply) -> bool:
     return not any(isinstance(s, Apply) and s.op.kind in (Kind.BOUND, Kind.CONSTANT) for s in relation.args)
 
 
-def without_implied(parts: list[Term]) -> list[Term]:
+def drop_implied(parts: list[Term]) -> list[Term]:
     """The conjuncts without ``x # "a"`` beside ``x = "b"``."""
     labels = {t.args[0]: t.args[1] for t in parts if is_builtin(t, "=") and isinstance(t.args[1], Str)}
 
@@ -169,27 +169,27 @@ def without_implied(parts: list[Term]) -> list[Term]:
     return [part for part in parts if not is_excluded(negation(part))]
 
 
-def opposite(formula: Term) -> Term:
+def negate(formula: Term) -> Term:
     """The negation; ``b < a`` for ``a <= b``."""
     if is_builtin_of(formula, ORDERS):
         return builtin("<" if formula.op.name == "<=" else "<=", *reversed(formula.args))
     return negation(formula)
 
 
-def _sides(clause: Term) -> tuple[list[Term], list[Term]]:
+def _split_sides(clause: Term) -> tuple[list[Term], list[Term]]:
     """The premises, and the formulas one of which they imply."""
     if is_builtin(clause, "~"):
         return [*conjuncts(clause.args[0])], []
     if is_builtin(clause, "=>"):
-        given, shown = _sides(clause.args[1])
+        given, shown = _split_sides(clause.args[1])
         return [*conjuncts(clause.args[0]), *given], shown
     return [], [*clause.args] if is_builtin(clause, "\\/") else [clause]
 
 
-def _decisive_value(bound: Bound, given: list[Term], shown: list[Term]) -> Term | None:
+def _find_decisive_value(bound: Bound, given: list[Term], shown: list[Term]) -> Term | None:
     """A value of the variable for which the clause implies the clause for all others."""
     own = ref(bound.symbol)
-    uses = [t for t in (*given, *map(opposite, shown)) if bound.symbol in t.free]
+    uses = [t for t in (*given, *map(negate, shown)) if bound.symbol in t.free]
     limits: tuple[list[tuple[str, Term]], ...] = ([], [])  # those below the variable, and those above it
     for use in uses:
         if is_builtin_of(use, ("=", *ORDERS)) and own in use.args:
@@ -205,13 +205,13 @@ def _decisive_value(bound: Bound, given: list[Term], shown: list[Term]) -> Term 
     return next((side[0][1] for side in limits if len(side) == 1 and side[0][0] == "<="), None)
 
 
-def _without_true(term: Term) -> Term:
+def _drop_true(term: Term) -> Term:
     if isinstance(term, Bind) and term.binder is Binder.FORALL:
-        term = map_children(term, _without_true)
+        term = map_children(term, _drop_true)
         return _TRUE if isinstance(term, Bind) and term.body == _TRUE else term
     if not is_builtin_of(term, ("/\\", "\\/", "=>")):
         return term
-    parts = [_without_true(part) for part in term.args]
+    parts = [_drop_true(part) for part in term.args]
     if term.op.name == "/\\":
         return conjunction([part for part in dict.fromkeys(parts) if part != _TRUE])
     if term.op.name == "\\/":

@@ -29,7 +29,7 @@ _MADE: Final = re.compile(r"[axyz]\d+(\W\d+)?\Z")
 """The names of variables that generated quantifiers bind."""
 
 
-def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
+def state_lemma(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
     r"""``\A n, m \in Node : <<n, m>> \in votes => voted[n]``: the positive literals imply one of the others.
 
     taken  names that the bound variables must not have.
@@ -37,7 +37,7 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
     if isinstance(lemma, TypeLemma):
         return lemma.formula
     used = set(taken)
-    symbols = _variables(lemma, used)
+    symbols = _name_variables(lemma, used)
     given: list[Term] = []
     shown: list[Term] = []
     for guard in lemma.guards:
@@ -50,28 +50,28 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
             case relation:
                 given.append(builtin(relation, left, right))
     for literal in lemma.literals:
-        formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
+        formula = literal.atom.apply(ref(symbols[v]) for v in literal.variables)
         if literal.positive:
             given += [part for part in conjuncts(formula) if part not in given]
         else:
             shown.append(formula)
     shown = [conjunction([part for part in conjuncts(t) if part not in given]) for t in shown]
-    body = with_plain_names(implication(given, shown), used)
+    body = rename_generated(build_implication(given, shown), used)
     if not symbols:
         return body
     return bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
 
 
-def implication(given: list[Term], shown: list[Term]) -> Term:
+def build_implication(given: list[Term], shown: list[Term]) -> Term:
     """The formula that the premises ``given`` imply one of the formulas ``shown``."""
     if given and shown:
         return builtin("=>", conjunction(given), disjunction(shown))
     return disjunction(shown) if shown else builtin("~", conjunction(given))
 
 
-def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
+def _name_variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
     """Name each variable after the first letter of its sort: ``n1``, ``n2`` for Node, ``q`` for Quorum."""
-    letters = [_letter(sort) for sort in lemma.sorts]
+    letters = [_choose_letter(sort) for sort in lemma.sorts]
     out = []
     for i, letter in enumerate(letters):
         alone = letters.count(letter) == 1
@@ -83,7 +83,7 @@ def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
     return tuple(out)
 
 
-def with_plain_names(term: Term, taken: set[str]) -> Term:
+def rename_generated(term: Term, taken: set[str]) -> Term:
     r"""Rename generated bound variables after their domains: ``\E a0 \in Quorum`` gets ``q``."""
     if isinstance(term, Bind):
         taken = set(taken)
@@ -91,16 +91,16 @@ def with_plain_names(term: Term, taken: set[str]) -> Term:
         for bound in term.bounds:
             name = bound.symbol.name
             if _MADE.match(name) and bound.domain is not None:
-                name = _letter(bound.domain)
+                name = _choose_letter(bound.domain)
             name = free_name(name, taken.__contains__, first=2)
             bounds.append(Bound(fresh_like(bound.symbol, name), bound.domain))
             taken.add(name)
         body = instantiate(term, [ref(b.symbol) for b in bounds])
-        return bind(term.binder, bounds, with_plain_names(body, taken))
-    return map_children(term, lambda t: with_plain_names(t, taken))
+        return bind(term.binder, bounds, rename_generated(body, taken))
+    return map_children(term, lambda t: rename_generated(t, taken))
 
 
-def _letter(sort: Term) -> str:
+def _choose_letter(sort: Term) -> str:
     if is_builtin(sort, "SUBSET"):
         return "s"
     if isinstance(sort, Apply) and (is_builtin(sort, "..") or sort.op.name in ("Nat", "Int")):

@@ -22,16 +22,16 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.search.infer.clauses.statement import implication
+from tlaverify.search.infer.clauses.statement import build_implication
 from tlaverify.search.infer.problem.types import INDICES
 
 _Clause = tuple[list[Term], list[Term]]
 """Premises, and conclusions of which one follows from them."""
 
 
-def readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
-    r"""Apply ``without_numbers``, and write ``\A i \in 1..Len(q)`` for an index. See there for ``holds``."""
-    formula = without_numbers(formula, holds)
+def make_readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
+    r"""Apply ``eliminate_numbers``, and write ``\A i \in 1..Len(q)`` for an index. ``holds`` is as there."""
+    formula = eliminate_numbers(formula, holds)
     if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
         return formula
     bounds, body = open_bind(formula)
@@ -51,11 +51,11 @@ def readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
                 given.remove(premise)
                 plain.remove(bound)
                 indices.append(Bound(bound.symbol, interval))
-    restated = implication(given, list(body.args[1:])) if given or body.args[1:] else builtin("FALSE")
+    restated = build_implication(given, list(body.args[1:])) if given or body.args[1:] else builtin("FALSE")
     return forall([*plain, *indices], restated) if indices else formula
 
 
-def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
+def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     """The lemma with fewer bound numbers; a formula of another form is returned unchanged.
 
     holds  whether a state predicate is true in all known states.  The restated lemma need not be, because
@@ -72,24 +72,26 @@ def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     for bound in variables:
         if not is_builtin_of(bound.domain, ("Nat", "Int")):
             continue
-        if found := _at_bound(bound.symbol, given, shown) or _greatest(bound.symbol, given, shown):
+        if found := _instantiate_at_bound(bound.symbol, given, shown) or _instantiate_greatest(
+            bound.symbol, given, shown
+        ):
             given, shown = found
             bounds.remove(bound)
     shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]
-    restated = implication(list(dict.fromkeys(given)), shown)
+    restated = build_implication(list(dict.fromkeys(given)), shown)
     restated = forall(bounds, restated)
     return restated if len(bounds) == len(formula.bounds) or holds(restated) else formula
 
 
 def keeps_numbers(formula: Term) -> bool:
-    """Whether the lemma still quantifies over all numbers after ``without_numbers``."""
-    restated = without_numbers(formula, lambda _: True)
+    """Whether the lemma still quantifies over all numbers after ``eliminate_numbers``."""
+    restated = eliminate_numbers(formula, lambda _: True)
     return isinstance(restated, Bind) and any(
         is_builtin_of(b.domain, ("Nat", "Int")) for b in restated.bounds
     )
 
 
-def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
+def _instantiate_at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
     """``t = i => P(i)`` as ``P(t)`` (the one-point rule); also ``t <= i => P(i)`` if P is monotone.
 
     The premises that guard ``t`` stay before it.
@@ -99,22 +101,26 @@ def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
             continue
         term = premise.args[premise.args[0] == ref(number)]
         rest = sorted((t for t in given if t != premise), key=lambda t: number in t.free)
-        if number not in term.free and _slopes(number, implication(rest, shown)) <= _slopes(number, premise):
+        if number not in term.free and _find_slopes(number, build_implication(rest, shown)) <= _find_slopes(
+            number, premise
+        ):
             value = {number: term}
             return [substitute(t, value) for t in rest], [substitute(t, value) for t in shown]
     return None
 
 
-def _slopes(number: Symbol, formula: Term) -> set[int]:
+def _find_slopes(number: Symbol, formula: Term) -> set[int]:
     """The polarities of ``number`` in the formula: 1 for increasing, -1 for decreasing."""
     if number not in formula.free:
         return set()
     if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
         in_domain = any(b.domain is not None and number in b.domain.free for b in formula.bounds)
-        return {1, -1} if in_domain else _slopes(number, formula.body)
+        return {1, -1} if in_domain else _find_slopes(number, formula.body)
     if is_builtin_of(formula, ("/\\", "\\/", "~", "=>")):
         first = -1 if formula.op.name in ("~", "=>") else 1
-        return {s if n else first * s for n, part in enumerate(formula.args) for s in _slopes(number, part)}
+        return {
+            s if n else first * s for n, part in enumerate(formula.args) for s in _find_slopes(number, part)
+        }
     if is_builtin_of(formula, ("<", "<=")):
         for side, slope in enumerate((-1, 1)):
             if formula.args[side] == ref(number) and number not in formula.args[1 - side].free:
@@ -122,7 +128,7 @@ def _slopes(number: Symbol, formula: Term) -> set[int]:
     return {1, -1}
 
 
-def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
+def _instantiate_greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
     """``u <= i => t <= i`` as ``~(u < t)``: it is enough to take the greatest ``i`` below ``t``."""
     below = [t for t in given if is_builtin(t, "<") and t.args[0] == ref(number)]
     given = [t for t in given if t not in below]
@@ -135,13 +141,13 @@ def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
     (term,) = lower
     near = [builtin("<=", term, builtin("+", bound, Num(1))) for bound in upper]  # t - 1 <= u
 
-    def strict(premise: Term) -> Term:
+    def make_strict(premise: Term) -> Term:
         if isinstance(premise, Bind) and premise.binder in (Binder.FORALL, Binder.EXISTS):
-            return map_body(premise, strict)
+            return map_body(premise, make_strict)
         lower = _lower_bound(number, premise)
         return premise if lower is None else builtin("<", lower, term)
 
-    premises = [strict(t) for t in given]
+    premises = [make_strict(t) for t in given]
     if any(number in t.free for t in (*premises, *near)):
         return None
     return premises, [*(t for t in shown if t not in about), *near]

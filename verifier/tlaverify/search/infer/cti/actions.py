@@ -20,7 +20,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.problem.definedness import Definedness
-from tlaverify.search.infer.problem.dependencies import assigned_variable
+from tlaverify.search.infer.problem.dependencies import find_assigned_variable
 
 _MAX_CASES: Final = 20_000
 """Each combination of values is grounded separately, so more would not fit into a circuit."""
@@ -69,11 +69,11 @@ class ActionGrounder:
         """
         if (term := self._unfolded[action]) is None:
             return GroundAction(TRUE)
-        if (variable := assigned_variable(term)) is None:
+        if (variable := find_assigned_variable(term)) is None:
             return GroundAction(FALSE)
         return GroundAction(self._pair.formula(builtin("UNCHANGED", ref(variable))).holds)
 
-    def any_of(self, cases: Iterable[GroundAction]) -> GroundAction:
+    def disjoin(self, cases: Iterable[GroundAction]) -> GroundAction:
         cases = list(cases)
         return GroundAction(self._circuit.or_(c.possible for c in cases), self._escapes(cases))
 
@@ -84,26 +84,30 @@ class ActionGrounder:
         if (term := self._unfolded[action]) is None:
             return GroundAction(-self._pair.formula(action, values).fails)
         if is_builtin(term, "/\\"):
-            return self._all_of(self.ground(part, values) for part in term.args)
+            return self._conjoin(self.ground(part, values) for part in term.args)
         if is_builtin(term, "\\/"):
-            return self.any_of(self.ground(part, values) for part in term.args)
+            return self.disjoin(self.ground(part, values) for part in term.args)
         if is_builtin(term, "IF"):
             test, yes, no = term.args
             arms = ((test, yes), (builtin("~", test), no))
-            return self.any_of(self._all_of(self.ground(part, values) for part in arm) for arm in arms)
-        if isinstance(term, Bind) and term.binder is Binder.EXISTS and (rows := self._rows(term, values)):
-            return self.any_of(
-                self._all_of(self._ground_with_guards(guard, term.body, {**values, **row}))
+            return self.disjoin(self._conjoin(self.ground(part, values) for part in arm) for arm in arms)
+        if (
+            isinstance(term, Bind)
+            and term.binder is Binder.EXISTS
+            and (rows := self._list_rows(term, values))
+        ):
+            return self.disjoin(
+                self._conjoin(self._ground_with_guards(guard, term.body, {**values, **row}))
                 for guard, row in rows
             )
         holds = self._pair.formula(term, values).holds
-        if not isinstance(term, Apply) or (variable := assigned_variable(term)) not in self._types:
+        if not isinstance(term, Apply) or (variable := find_assigned_variable(term)) not in self._types:
             return GroundAction(holds)
         assert variable is not None
         inside = builtin(
             "\\in" if is_builtin(term, "=") else "\\subseteq", term.args[1], self._types[variable]
         )
-        typed = builtin("/\\", self._definedness.condition(term.args[1]), inside)
+        typed = builtin("/\\", self._definedness.state_condition(term.args[1]), inside)
         try:
             escapes = -self._pair.formula(typed, values).holds
         except TooLarge:  # the prover decides
@@ -114,7 +118,7 @@ class ActionGrounder:
         yield GroundAction(guard)
         yield self.ground(body, values)
 
-    def _rows(self, term: Bind, values: Values) -> list[tuple[Lit, Values]]:
+    def _list_rows(self, term: Bind, values: Values) -> list[tuple[Lit, Values]]:
         """The values of a quantifier's variables, with guards. Empty if they cannot be listed."""
         grounder, domains = self._pair.grounder, []
         for bound in term.bounds:
@@ -136,7 +140,7 @@ class ActionGrounder:
             for row in product(*domains)
         ]
 
-    def _all_of(self, parts: Iterable[GroundAction]) -> GroundAction:
+    def _conjoin(self, parts: Iterable[GroundAction]) -> GroundAction:
         grounded = []
         for part in parts:
             if part.possible == FALSE:

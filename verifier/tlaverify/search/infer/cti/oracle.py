@@ -25,10 +25,10 @@ from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.actions import ActionGrounder, GroundAction
 from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.cti.sat import SatSolver
-from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, parts_of_step
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, list_parts_of_step
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 from tlaverify.solvers.minimal import minimal
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
@@ -64,9 +64,9 @@ class CTI:
     @property
     def row(self) -> int:
         """The bits of the ground atoms that hold before the step."""
-        return self.oracle.sample.row(self.before)
+        return self.oracle.sample.compute_row(self.before)
 
-    def excluded_by(self, lemmas: Iterable[Lemma]) -> list[Lemma]:
+    def list_violated(self, lemmas: Iterable[Lemma]) -> list[Lemma]:
         """Return the lemmas that are false before the step."""
         row = self.row
         return [x for x in lemmas if x.excludes(self.oracle.sample, row)]
@@ -111,13 +111,13 @@ class CtiOracle:
         self._inexpressible: Final[set[Lemma]] = set()
         self._true: Final[dict[Lit, Lit]] = {}
         self._possible: Final = actions
-        self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
+        self._actions: Final = {action: self._add_switch(holds) for action, holds in actions.items()}
         self._escapes: Final[dict[Term, GroundAction]] = {}
         self._typed: Sample | None = None
         self.first_size: Final = self.size
         self._aim_at(problem)
 
-    def for_goal(self, problem: Problem) -> CtiOracle:
+    def copy_for_goal(self, problem: Problem) -> CtiOracle:
         """An oracle for a related goal, with the same circuit and solver. Raises one of TOO_LARGE."""
         other = copy(self)
         self._step.grounder.allow(self._steps)
@@ -129,7 +129,7 @@ class CtiOracle:
         goal, pair = problem.searched, self._step
         self._stated = conjunction((goal, *problem.steps))
         before, after = pair.formula(goal), pair.formula(goal, after=True)
-        self._goal = [self._switch(-before.fails)]
+        self._goal = [self._add_switch(-before.fails)]
         broken = (pair.formula(action).fails for action in problem.steps)
         self._goal_fails = pair.circuit.or_(
             [after.fails, pair.circuit.and_((before.holds, -after.holds)), *broken]
@@ -140,9 +140,9 @@ class CtiOracle:
 
     def _ground_actions(self, types: Mapping[Symbol, Term]) -> dict[Term, GroundAction]:
         grounder = ActionGrounder(self._step, types)
-        return {a: grounder.any_of(grounder.ground(*case) for case in own) for a, own in self._cases.items()}
+        return {a: grounder.disjoin(grounder.ground(*case) for case in own) for a, own in self._cases.items()}
 
-    def _with_escapes(self) -> dict[Term, GroundAction]:
+    def _ground_escapes(self) -> dict[Term, GroundAction]:
         if not self._escapes:
             self._step.grounder.allow(self._steps)
             try:
@@ -154,37 +154,41 @@ class CtiOracle:
 
     def _encode_escapes(self, variable: Symbol) -> dict[Term, Lit]:
         """For each action, the literal that says that it assigns a value outside the variable's type."""
-        return {action: own.escapes.get(variable, FALSE) for action, own in self._with_escapes().items()}
+        return {action: own.escapes.get(variable, FALSE) for action, own in self._ground_escapes().items()}
 
     def _encode_violation(self, target: Lemma | None, action: Term | None) -> list[Lit]:
         """The inputs that say that a step of the action falsifies the target."""
 
         def encode_step(cases: Mapping[Term, Lit]) -> Lit:
-            return self._input(cases[action] if action else self._step.circuit.or_(cases.values()))
+            return self._get_input(cases[action] if action else self._step.circuit.or_(cases.values()))
 
         if isinstance(target, TypeLemma):
             return [encode_step(self._encode_escapes(target.variable))]
-        fails = self._input(self._goal_fails if target is None else self._fails[target])
+        fails = self._get_input(self._goal_fails if target is None else self._fails[target])
         if self.escaping:
-            return [fails, encode_step({a: own.possible for a, own in self._with_escapes().items()})]
+            return [fails, encode_step({a: own.possible for a, own in self._ground_escapes().items()})]
         return [fails, self._actions[action]]
 
     def implies(self, lemma: Lemma, other: Lemma) -> bool:
         """Whether one installed lemma implies another in all states of this instance."""
-        return self._solver.satisfiable([self._assume[lemma], self._input(self._false[other])]) is False
+        return (
+            self._solver.is_satisfiable([self._assume[lemma], self._get_input(self._false[other])]) is False
+        )
 
     def resolves(self, cti: CTI, lemmas: Iterable[Lemma]) -> bool:
         """Whether the lemmas exclude all CTIs that have this CTI's target and action."""
-        action = self.escaping_action(cti) or self._action_of(cti)
+        action = self.find_escaping_action(cti) or self._find_action(cti)
         return self.check(lemmas, cti.target, action) is Consecution.HOLDS
 
-    def _action_of(self, cti: CTI) -> Term | None:
+    def _find_action(self, cti: CTI) -> Term | None:
         cases = (
-            {a: own.possible for a, own in self._with_escapes().items()} if self.escaping else self._possible
+            {a: own.possible for a, own in self._ground_escapes().items()}
+            if self.escaping
+            else self._possible
         )
         return next((a for a in self._cases if self._step.holds(cases[a], cti.model)), None)
 
-    def escaping_action(self, cti: CTI) -> Term | None:
+    def find_escaping_action(self, cti: CTI) -> Term | None:
         """The action of a CTI for a type; None for other CTIs."""
         cases = self._encode_escapes(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
         return next((action for action, lit in cases.items() if self._step.holds(lit, cti.model)), None)
@@ -198,7 +202,7 @@ class CtiOracle:
         goal    whether the goal is assumed before the step, too.
         """
         lemmas = list(lemmas)
-        if goal and self._known_core(lemmas, target, action) is not None:
+        if goal and self._recall_core(lemmas, target, action) is not None:
             return Consecution.HOLDS
         for lemma in (*lemmas, target):
             if lemma is not None:
@@ -207,47 +211,47 @@ class CtiOracle:
         switches = {self._assume[x]: x for x in lemmas}
         denied, *step = self._encode_violation(target, action)
         assumed = [denied, *switches, *step, *self._goal * goal]
-        answer = self._solver.satisfiable(assumed, sparse=True)
+        answer = self._solver.is_satisfiable(assumed, sparse=True)
         if answer is not False:
             return Consecution.FAILS if answer else Consecution.UNKNOWN
         if goal:
-            core = frozenset(switches[x] for x in self._solver.core() if x in switches)
+            core = frozenset(switches[x] for x in self._solver.read_core() if x in switches)
             self._cores.setdefault((target, action), []).append(core)
         return Consecution.HOLDS
 
-    def counterexample(self, lemmas: Iterable[Lemma], target: Lemma | None) -> CTI | None:
+    def find_counterexample(self, lemmas: Iterable[Lemma], target: Lemma | None) -> CTI | None:
         """Return a CTI if ``check`` fails. None does not imply that ``target`` is inductive."""
         if self.check(lemmas, target) is not Consecution.FAILS:
             return None
-        model = self._solver.last_model()
+        model = self._solver.read_last_model()
         return CTI(self, target, self._state(self._step.read(model).state), model)
 
-    def lemma_core(
+    def find_lemma_core(
         self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
     ) -> frozenset[Lemma] | None:
         """Return the lemmas in the unsat core of ``check``; None unless consecution holds."""
         self.check(lemmas, target, action)
-        return self._known_core(lemmas, target, action)
+        return self._recall_core(lemmas, target, action)
 
-    def successor(self, cti: CTI) -> State:
+    def read_successor(self, cti: CTI) -> State:
         """The state after the step."""
         return self._state(self._step.read(cti.model).next_state)
 
     def _state(self, values: Mapping[Symbol, Value]) -> State:
         return tuple(explicit(values[v]) for v in self.sample.instance.system.variables)
 
-    def harmless(self, cti: CTI) -> Lit | None:
+    def encode_harmless(self, cti: CTI) -> Lit | None:
         """Return an input that says: the CTI's ground action is disabled or preserves the target.
 
         Returns None if the disjunct of the next-state relation cannot be identified.
         """
         if isinstance(cti.target, TypeLemma):
-            action = self.escaping_action(cti)
-            return self._switch(-self._encode_escapes(cti.target.variable)[action]) if action else None
+            action = self.find_escaping_action(cti)
+            return self._add_switch(-self._encode_escapes(cti.target.variable)[action]) if action else None
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
-            for term, values in self._conjuncts(cti):
+            for term, values in self._list_conjuncts(cti):
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, self.sample.instance.system.definitions)
                 (changes if later else guards).append(self._step.formula(term, given).holds)
@@ -257,66 +261,66 @@ class CtiOracle:
         preserves = circuit.and_(
             [*changes, -(self._goal_fails if cti.target is None else self._fails[cti.target])]
         )
-        return self._switch(circuit.or_([*(-g for g in guards), preserves]))
+        return self._add_switch(circuit.or_([*(-g for g in guards), preserves]))
 
     def slice(self, cti: CTI) -> frozenset[Symbol]:
         """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
         system = self.sample.instance.system
-        if isinstance(cti.target, TypeLemma) and (action := self.escaping_action(cti)):
-            dependencies = dependencies_of(system)
-            return frozenset(dependencies.sources(cti.target.variable) | dependencies.guards[action])
+        if isinstance(cti.target, TypeLemma) and (action := self.find_escaping_action(cti)):
+            dependencies = get_dependencies(system)
+            return frozenset(dependencies.find_sources(cti.target.variable) | dependencies.guards[action])
         stated = [self._stated] if cti.target is None else [x.atom.term for x in cti.target.literals]
         own = {v for term in stated for v in variables_in(term, system.definitions)}
         try:
-            parts = [term for term, _ in self._conjuncts(cti) if not changes_only_others(term, own)]
+            parts = [term for term, _ in self._list_conjuncts(cti) if not changes_only_others(term, own)]
         except (Unclear, NotExplored):  # an expression has no value
-            if (action := self._action_of(cti)) is None:
+            if (action := self._find_action(cti)) is None:
                 return frozenset(system.variables)
-            dependencies = dependencies_of(system)
-            return frozenset(own.union(dependencies.guards[action], *map(dependencies.sources, own)))
+            dependencies = get_dependencies(system)
+            return frozenset(own.union(dependencies.guards[action], *map(dependencies.find_sources, own)))
         return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
 
-    def _conjuncts(self, cti: CTI) -> list[tuple[Term, Values]]:
+    def _list_conjuncts(self, cti: CTI) -> list[tuple[Term, Values]]:
         instance = self.sample.instance
-        return parts_of_step(instance, cti.before, self.successor(cti), instance.system.next)
+        return list_parts_of_step(instance, cti.before, self.read_successor(cti), instance.system.next)
 
-    def unsat_cores(self, harmless: Lit, row: int, usable: int, tries: int) -> list[int]:
+    def find_unsat_cores(self, harmless: Lit, row: int, usable: int, tries: int) -> list[int]:
         """Return up to ``tries`` minimal sets of ground atoms whose values make a CTI's step harmful.
 
-        harmless  the input that ``harmless`` returned for the CTI.
+        harmless  the input that ``encode_harmless`` returned for the CTI.
         row       the atoms that are true before the step. All sets of atoms are bit vectors.
         usable    the atoms to choose from.
 
         If the CTI's target is an invariant, no reachable state agrees with ``row`` on all atoms of a core.
         """
         bits: dict[Lit, int] = {}
-        for bit in ones(usable):
-            literal = self._literal(bit, False)
+        for bit in list_ones(usable):
+            literal = self._encode_literal(bit, False)
             if abs(literal) != 1:  # 1 is TRUE
                 true = literal if row >> bit & 1 else -literal
-                bits.setdefault(self._input(true), bit)
+                bits.setdefault(self._get_input(true), bit)
 
-        def conflict(assumed: list[Lit]) -> list[Lit] | None:
+        def find_conflict(assumed: list[Lit]) -> list[Lit] | None:
             self.work += self.size
-            if self._solver.satisfiable([harmless, *self._goal, *assumed]) is not False:
+            if self._solver.is_satisfiable([harmless, *self._goal, *assumed]) is not False:
                 return None
-            core = self._solver.core()
+            core = self._solver.read_core()
             return [x for x in assumed if x in core]
 
-        if (first := conflict(list(bits))) is None:
+        if (first := find_conflict(list(bits))) is None:
             return []
         out: dict[int, None] = {}
         choose = random.Random(1)
         for _ in range(tries):
             start = list(bits)
             choose.shuffle(start)
-            start = list(conflict(start) or first)
+            start = list(find_conflict(start) or first)
             choose.shuffle(start)
-            core = minimal(start[::-1], lambda needed, untested: conflict(needed + untested[::-1]))
+            core = minimal(start[::-1], lambda needed, untested: find_conflict(needed + untested[::-1]))
             out[sum(1 << bits[x] for x in core)] = None
         return list(out)
 
-    def _known_core(
+    def _recall_core(
         self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None
     ) -> frozenset[Lemma] | None:
         """Return a subset of the lemmas that was the unsat core of an earlier query, if there is one."""
@@ -339,7 +343,7 @@ class CtiOracle:
                 self._step.grounder.allow(self._steps)
         return lemma in self._assume
 
-    def misread(self, cti: CTI) -> frozenset[int]:
+    def find_misread(self, cti: CTI) -> frozenset[int]:
         """The indices of the atoms on which the circuit and the evaluator disagree before the CTI's step.
 
         This happens for atoms that contain CHOOSE, or that have no value in that state.
@@ -355,21 +359,21 @@ class CtiOracle:
     def typed(self) -> Sample:
         """Some states that satisfy the type invariant, most of them unreachable."""
         if self._typed is None:
-            states, bounds = self.random_states(_RANDOM_STATES), self.sample.bounds
+            states, bounds = self.draw_random_states(_RANDOM_STATES), self.sample.bounds
             self._typed = Sample(self.sample.instance, states, False, bounds, self.sample.longest)
         self._typed.extend(atom for atom, _ in self.sample.ground)
         return self._typed
 
-    def random_states(self, count: int) -> list[State]:
+    def draw_random_states(self, count: int) -> list[State]:
         """States that satisfy the type invariant, most of them unreachable; the same in each run."""
         choose = random.Random(1)
         shares = (share for share in _SHARES for _ in range(count // len(_SHARES)))
-        return [self._state(self._step.any_state(partial(_chance, choose, share))) for share in shares]
+        return [self._state(self._step.any_state(partial(_toss_coin, choose, share))) for share in shares]
 
     def find_breaking_action(self, cti: CTI, formula: Term) -> str:
         """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
         instance, state = self.sample.instance, cti.before
-        if escaping := self.escaping_action(cti):
+        if escaping := self.find_escaping_action(cti):
             return next(a.name for a in instance.system.actions if a.closed == escaping)
         try:
             holds = instance.predicate(formula)
@@ -378,7 +382,7 @@ class CtiOracle:
                     return instance.system.actions[action].name
         except NotExplored:  # an expression has no value
             pass
-        taken = self._action_of(cti)
+        taken = self._find_action(cti)
         return next((a.name for a in instance.system.actions if a.closed == taken), "")
 
     def _install(self, lemma: Lemma) -> None:
@@ -387,15 +391,17 @@ class CtiOracle:
         circuit = self._step.circuit
         before: list[Lit] = []
         after: list[Lit] = []
-        for true, false in lemma.instances(self.sample):
+        for true, false in lemma.list_instances(self.sample):
             for literals, later in ((before, False), (after, True)):
-                cube = [self._literal(b, later) for b in ones(true)]
-                literals.append(circuit.and_(cube + [-self._literal(b, later) for b in ones(false)]))
+                cube = [self._encode_literal(b, later) for b in list_ones(true)]
+                literals.append(
+                    circuit.and_(cube + [-self._encode_literal(b, later) for b in list_ones(false)])
+                )
         self._false[lemma] = circuit.or_(before)
-        self._assume[lemma] = self._switch(-self._false[lemma])
+        self._assume[lemma] = self._add_switch(-self._false[lemma])
         self._fails[lemma] = circuit.or_(after)
 
-    def _literal(self, bit: int, after: bool) -> Lit:
+    def _encode_literal(self, bit: int, after: bool) -> Lit:
         """The circuit's literal for a ground atom, in the first or second state."""
         found = self._literals.get((bit, after))
         if found is None:
@@ -404,18 +410,18 @@ class CtiOracle:
             found = self._literals[bit, after] = self._step.formula(atom.term, values, after).holds
         return found
 
-    def _input(self, literal: Lit) -> Lit:
-        """Like ``_switch``, but the same input for the same literal."""
+    def _get_input(self, literal: Lit) -> Lit:
+        """Like ``_add_switch``, but the same input for the same literal."""
         if literal not in self._true:
-            self._true[literal] = self._switch(literal)
+            self._true[literal] = self._add_switch(literal)
         return self._true[literal]
 
-    def _switch(self, literal: Lit) -> Lit:
+    def _add_switch(self, literal: Lit) -> Lit:
         """A new input that implies the literal."""
         switch = self._step.circuit.new_input()
         self._solver.require(-switch, literal)
         return switch
 
 
-def _chance(choose: random.Random, share: float) -> bool:
+def _toss_coin(choose: random.Random, share: float) -> bool:
     return choose.random() < share

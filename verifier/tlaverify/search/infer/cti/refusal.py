@@ -26,7 +26,7 @@ class NotSearched(DiagnosticError):
     """The specification was read, but the search for an invariant cannot begin."""
 
 
-def refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
+def build_refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
     """Build the error for an instance whose circuit is too large. It blames a type or an action.
 
     steps  the largest number of ground formulas.
@@ -42,7 +42,7 @@ def refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
 def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
     system, types = problem.system, problem.typing.types
 
-    def step(variables: Iterable[Symbol]) -> StatePair:
+    def build_step(variables: Iterable[Symbol]) -> StatePair:
         return StatePair(
             sample.instance.constants,
             types={v: types[v] for v in variables},
@@ -56,11 +56,11 @@ def _blame_action(problem: Problem, sample: Sample, steps: int) -> Iterator[tupl
     where = typed.definition.place if isinstance(typed, Defined) else system.place
     for variable, type_ in types.items():
         try:
-            step([variable])
+            build_step([variable])
         except TOO_LARGE:
             yield f"{variable.name} \\in {show(type_)} has too many values", where, _NARROWER
             return
-    whole = step(types)
+    whole = build_step(types)
     for action in system.actions:
         try:
             whole.formula(action.closed)

@@ -44,7 +44,7 @@ class SatSolver:
                     add((-node, part))
                 todo.extend(map(abs, parts))
 
-    def satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool | None:
+    def is_satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool | None:
         """Whether the circuit has a model in which the assumed inputs are true; None if the budget ran out.
 
         sparse  prefer models with few true inputs, which are states with small sets and numbers.
@@ -63,11 +63,11 @@ class SatSolver:
                 return bool(answer)
         return None
 
-    def last_model(self) -> frozenset[Lit]:
+    def read_last_model(self) -> frozenset[Lit]:
         """The true inputs of the model that was found last."""
         model = self._solver.get_model()
         return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
 
-    def core(self) -> frozenset[Lit]:
+    def read_core(self) -> frozenset[Lit]:
         """The unsat core of the last query, which must have been unsatisfiable."""
         return frozenset(self._solver.get_core() or ())

@@ -35,7 +35,7 @@ class _StepEvaluator:
         except UNDEFINED:
             return False
 
-    def elements(self, domain: Term, values: Values) -> list[Any]:
+    def list_elements(self, domain: Term, values: Values) -> list[Any]:
         own = {s: v for s, v in values.items() if s in domain.free}
         try:
             return list(self._call(self._instance.members(domain, tuple(own)), own))
@@ -47,13 +47,15 @@ class _StepEvaluator:
         return function(*self._states[: 1 + stepwise], *own.values())
 
 
-def parts_of_step(instance: Instance, before: State, after: State, action: Term) -> list[tuple[Term, Values]]:
+def list_parts_of_step(
+    instance: Instance, before: State, after: State, action: Term
+) -> list[tuple[Term, Values]]:
     r"""The conjuncts of the action that the step satisfies, each with the values of its bound variables.
 
     Of a disjunction there is only the first disjunct that holds, and of ``\E x \in S : P`` only P, for the
     first x for which it holds.  Raises Unclear.
     """
-    return list(_parts(_StepEvaluator(instance, before, after), action, {}))
+    return list(_list_parts(_StepEvaluator(instance, before, after), action, {}))
 
 
 def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
@@ -63,38 +65,38 @@ def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
     return is_builtin(conjunct, "UNCHANGED")
 
 
-def _parts(reader: _StepEvaluator, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+def _list_parts(reader: _StepEvaluator, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
     term: Term = unfold_head(formula, reader.definitions)
     if is_builtin(term, "/\\"):
         for conjunct in term.args:
-            yield from _parts(reader, conjunct, values)
+            yield from _list_parts(reader, conjunct, values)
     elif is_builtin(term, "\\/"):
         part = next((p for p in term.args if reader.holds(p, values)), None)
         if part is None:
             raise Unclear
-        yield from _parts(reader, part, values)
+        yield from _list_parts(reader, part, values)
     elif is_builtin(term, "IF"):
         condition, yes, no = term.args
         if not reader.holds(condition, values):
             condition, yes = builtin("~", condition), no
         yield condition, values
-        yield from _parts(reader, yes, values)
+        yield from _list_parts(reader, yes, values)
     elif isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is not None:
-        yield from _witness(reader, term, term.bounds[0].domain, values)
+        yield from _find_witness(reader, term, term.bounds[0].domain, values)
     else:
         yield term, values
 
 
-def _witness(
+def _find_witness(
     reader: _StepEvaluator, term: Bind, domain: Term, values: Values
 ) -> Iterator[tuple[Term, Values]]:
     symbol = placeholder(free_name(term.bounds[0].symbol.name, {s.name for s in values}.__contains__, "$"))
     inner = instantiate(term, (ref(symbol),))
-    for value in reader.elements(domain, values):
+    for value in reader.list_elements(domain, values):
         given = {**values, symbol: value}
         if reader.holds(inner, given):
             if variables_in(domain, reader.definitions):
                 yield builtin("\\in", ref(symbol), domain), given
-            yield from _parts(reader, inner, given)
+            yield from _list_parts(reader, inner, given)
             return
     raise Unclear

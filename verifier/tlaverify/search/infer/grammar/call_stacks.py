@@ -21,7 +21,7 @@ from tlaverify.kernel.term import Bound, Num, Str, Term, builtin, conjunction, d
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.samples.sample import Sample
@@ -33,58 +33,62 @@ Shape = tuple[tuple[tuple[str, str], ...], ...]
 """For each frame, the fields that name its procedure and its return label, with their values."""
 
 
-def call_stacks(problem: Problem, samples: Sequence[Sample]) -> Iterator[Term]:
+def guess_call_stacks(problem: Problem, samples: Sequence[Sample]) -> Iterator[Term]:
     """Yield a conjecture for each stack in the state. It holds in the samples."""
     definitions = problem.system.definitions
     structure = TypeStructure(definitions)
-    parts = structure.state_parts(problem.typing.types)
+    parts = structure.list_state_parts(problem.typing.types)
     for (stack, type_), (control, _) in product(parts, parts):
         name = variables_in(control.term, definitions)[0].name
         if (
-            is_builtin(structure.unfolded(type_), "Seq")
+            is_builtin(structure.unfold(type_), "Seq")
             and Str(name) in subterms(type_)
             and [b.domain for b in stack.parameters] == [b.domain for b in control.parameters]
         ):
-            names = (fresh(unused_name("p", problem.system.module.scope.names)) for _ in stack.parameters)
+            names = (
+                fresh(pick_unused_name("p", problem.system.module.scope.names)) for _ in stack.parameters
+            )
             bounds = tuple(Bound(s, b.domain) for s, b in zip(names, stack.parameters, strict=True))
             with suppress(NotExplored):
-                yield from _conjecture(_at(control, bounds), _at(stack, bounds), name, bounds, samples)
+                yield from _guess_stack(
+                    _rebind(control, bounds), _rebind(stack, bounds), name, bounds, samples
+                )
 
 
-def _at(part: Template, bounds: Sequence[Bound]) -> Term:
+def _rebind(part: Template, bounds: Sequence[Bound]) -> Term:
     return substitute(
         part.term, {a.symbol: ref(b.symbol) for a, b in zip(part.parameters, bounds, strict=True)}
     )
 
 
-def _conjecture(
+def _guess_stack(
     control: Term, stack: Term, name: str, bounds: tuple[Bound, ...], samples: Sequence[Sample]
 ) -> Iterator[Term]:
     shapes: dict[str, set[Shape]] = {}
     for sample in samples:
         both = sample.instance.function(builtin("<<>>", control, stack), [b.symbol for b in bounds])
-        rows = list(product(*(sample.elements(b.domain) for b in bounds if b.domain is not None)))
+        rows = list(product(*(sample.list_elements(b.domain) for b in bounds if b.domain is not None)))
         for label, frames in {sample.instance.call(both, s, *row) for s in sample.states for row in rows}:
             if not isinstance(label, str) or not isinstance(frames, tuple):
                 return
-            shapes.setdefault(label, set()).add(tuple(_fields(frame, name) for frame in frames))
+            shapes.setdefault(label, set()).add(tuple(_read_fields(frame, name) for frame in frames))
     labels: dict[tuple[Shape, ...], list[str]] = {}
     for label, own in sorted(shapes.items()):
         labels.setdefault(tuple(sorted(own)), []).append(label)
     if sum(map(len, labels)) <= _MAX_SHAPES:
         cases = (
-            builtin("/\\", _one_of(control, at), disjunction([_has_shape(stack, shape) for shape in own]))
+            builtin("/\\", _state_one(control, at), disjunction([_has_shape(stack, shape) for shape in own]))
             for own, at in labels.items()
         )
         yield forall(bounds, disjunction(list(cases)))
 
 
-def _fields(frame: Value, name: str) -> tuple[tuple[str, str], ...]:
+def _read_fields(frame: Value, name: str) -> tuple[tuple[str, str], ...]:
     fields = pairs(frame) if isinstance(frame, FiniteFunction) else {}
     return tuple((key, value) for key in ("procedure", name) if isinstance(value := fields.get(key), str))
 
 
-def _one_of(control: Term, labels: Sequence[str]) -> Term:
+def _state_one(control: Term, labels: Sequence[str]) -> Term:
     if len(labels) == 1:
         return builtin("=", control, Str(labels[0]))
     return builtin("\\in", control, builtin("{}", *map(Str, labels)))

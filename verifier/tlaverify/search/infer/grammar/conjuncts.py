@@ -16,33 +16,35 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar.variants import with_parameters
+from tlaverify.search.infer.grammar.variants import insert_parameters
 from tlaverify.search.infer.problem.atoms import Template, read_off
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
-def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
-    """Yield the quantified conjuncts of the actions' guards, and their ``with_parameters`` variants."""
+def propose_guards(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+    """Yield the quantified conjuncts of the actions' guards, and their ``insert_parameters`` variants."""
     definitions, structure = system.own, TypeStructure(system.definitions)
     for action in system.actions:
-        sorts = {b.symbol: b.domain for b in action.parameters if b.domain and structure.constant(b.domain)}
+        sorts = {
+            b.symbol: b.domain for b in action.parameters if b.domain and structure.is_constant(b.domain)
+        }
         inner = replace(action, parameters=tuple(b for b in action.parameters if b.symbol not in sorts))
-        for part in _conjuncts(inner.closed, definitions):
+        for part in _list_conjuncts(inner.closed, definitions):
             if isinstance(part, Bind) and variables_in(part.body, definitions):
                 for formula in read_off(part, sorts, definitions):
                     yield formula
-                    yield from with_parameters(formula, structure, types)
+                    yield from insert_parameters(formula, structure, types)
 
 
-def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def _list_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """Distribute quantifiers over conjunctions, and yield the unprimed conjuncts."""
     term = unfold_head(formula, definitions)
     if is_builtin(term, "/\\"):
         for part in term.args:
-            yield from _conjuncts(part, definitions)
+            yield from _list_conjuncts(part, definitions)
     elif isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
         every, body = open_bind(term)
-        for part in _conjuncts(body, definitions):
+        for part in _list_conjuncts(body, definitions):
             bounds = [b for b in every if b.symbol in part.free]
             yield bind(term.binder, bounds, part) if bounds else part
     elif not mentions_next(formula, definitions) and not _is_member(formula):

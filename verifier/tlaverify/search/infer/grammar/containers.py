@@ -15,7 +15,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import exists, placeholder
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
-from tlaverify.search.infer.grammar.from_types import formulas_about
+from tlaverify.search.infer.grammar.from_types import describe_part
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
@@ -26,27 +26,29 @@ Each field adds a parameter, which multiplies the ground instances.
 """
 
 
-def formulas_of_optional_values(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_optional_values(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     r"""Atoms about the parts of the state whose type is a union, such as ``Lease \cup {None}``."""
-    for part, type_ in structure.state_parts(types):
-        if is_builtin(structure.unfolded(type_), "\\cup"):
-            yield from _inside(structure, part, type_, ())
+    for part, type_ in structure.list_state_parts(types):
+        if is_builtin(structure.unfold(type_), "\\cup"):
+            yield from _describe_value(structure, part, type_, ())
 
 
-def formulas_of_queue_ends(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_queue_ends(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """For each sequence: whether it is empty, and atoms about its first and its last element."""
-    for queue, elements in _containers(structure, types, "Seq"):
+    for queue, elements in _list_containers(structure, types, "Seq"):
         empty = builtin("=", queue.term, builtin("<<>>"))
         yield Template(empty, queue.parameters)
         for end in (builtin("Head", queue.term), builtin("APPLY", queue.term, builtin("Len", queue.term))):
-            yield from _inside(structure, Template(end, queue.parameters), elements, (builtin("~", empty),))
+            yield from _describe_value(
+                structure, Template(end, queue.parameters), elements, (builtin("~", empty),)
+            )
 
 
-def formulas_of_projections(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_projections(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """For each set or sequence of records: whether it has an element with given values in a few fields."""
     member, index = placeholder("m"), placeholder("i")
-    for whole, elements in _containers(structure, types, "SUBSET"):
-        yield from _projections(
+    for whole, elements in _list_containers(structure, types, "SUBSET"):
+        yield from _project(
             structure,
             whole,
             bound=Bound(member, whole.term),
@@ -54,9 +56,9 @@ def formulas_of_projections(structure: TypeStructure, types: Mapping[Symbol, Ter
             type_=elements,
             min_fields=3,
         )
-    for queue, elements in _containers(structure, types, "Seq"):
+    for queue, elements in _list_containers(structure, types, "Seq"):
         indices = Bound(index, builtin("..", Num(1), builtin("Len", queue.term)))
-        yield from _projections(
+        yield from _project(
             structure,
             whole=queue,
             bound=indices,
@@ -66,20 +68,20 @@ def formulas_of_projections(structure: TypeStructure, types: Mapping[Symbol, Ter
         )
 
 
-def _containers(
+def _list_containers(
     structure: TypeStructure, types: Mapping[Symbol, Term], kind: str
 ) -> Iterator[tuple[Template, Term]]:
     """The parts of the state that are sets or sequences, each with the type of its elements."""
-    for part, type_ in structure.state_parts(types):
-        if is_builtin(found := structure.unfolded(type_), kind):
+    for part, type_ in structure.list_state_parts(types):
+        if is_builtin(found := structure.unfold(type_), kind):
             yield part, found.args[0]
 
 
-def _inside(
+def _describe_value(
     structure: TypeStructure, value: Template, type_: Term, given: tuple[Term, ...]
 ) -> Iterator[Template]:
     """Atoms about a value, for each alternative of its type. ``given`` says that the value exists."""
-    alternatives = list(structure.alternatives(type_))
+    alternatives = list(structure.list_alternatives(type_))
     single = [a.args[0] for a in alternatives if is_builtin(a, "{}")]
     for alternative in alternatives:
         conditions = given
@@ -88,23 +90,23 @@ def _inside(
             alone = len(single) == len(alternatives) - 1 <= _MAX_FIELDS
             conditions += others if alone else (builtin("\\in", value.term, alternative),)
             yield Template(conjunction(conditions), value.parameters)
-        for part, own in structure.parts(value.term, alternative, value.parameters):
-            for formula in formulas_about(structure, part, own):
+        for part, own in structure.list_parts(value.term, alternative, value.parameters):
+            for formula in describe_part(structure, part, own):
                 yield Template(conjunction([*conditions, formula.term]), formula.parameters)
 
 
-def _projections(
+def _project(
     structure: TypeStructure, whole: Template, bound: Bound, element: Term, type_: Term, min_fields: int
 ) -> Iterator[Template]:
-    for alternative in structure.alternatives(type_):
+    for alternative in structure.list_alternatives(type_):
         tags: list[Term] = []
         fields: list[tuple[Term, tuple[Bound, ...]]] = []
-        for part, own in structure.parts(element, alternative):
-            found = structure.unfolded(own)
+        for part, own in structure.list_parts(element, alternative):
+            found = structure.unfold(own)
             if isinstance(found, Apply) and is_builtin(found, "{}") and len(found.args) == 1:
                 tags.append(builtin("=", part.term, found.args[0]))
             elif not part.parameters and not is_builtin(found, "Seq"):
-                value, parameters = structure.variable(own)
+                value, parameters = structure.make_variable(own)
                 fields.append((builtin("=", part.term, value), parameters))
         if len(fields) < min_fields:
             continue

@@ -21,7 +21,7 @@ _MAX_CHOSEN: Final = 2
 """The largest number of existential variables in an atom.  Its circuit grows exponentially with them."""
 
 
-def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
+def propose_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
     """The comparisons in the formulas, also inside terms.
 
     A variable that ranges over a set in the state is bound by an existential quantifier.  Others become
@@ -39,11 +39,11 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
             )
             if len(used) > _MAX_CHOSEN:
                 continue
-            for comparison in _both_ways(term):
+            for comparison in _compare_both_ways(term):
                 yield from read_off(exists(used, comparison), sorts, definitions)
 
 
-def _both_ways(term: Apply) -> Iterator[Term]:
+def _compare_both_ways(term: Apply) -> Iterator[Term]:
     """The comparison and its negation; for numbers, also the other of ``<`` and ``<=``."""
     yield term
     yield builtin("~", term)

@@ -40,7 +40,7 @@ from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar.from_types import formulas_of_types
+from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.counting import counts_state
 from tlaverify.search.infer.problem.folds import find_folds
@@ -58,7 +58,7 @@ _MAX_COEFFICIENT: Final = 6
 """The largest number of terms in an equation, and the largest coefficient."""
 
 
-def formulas_of_equations(
+def propose_equations(
     system: TransitionSystem, types: Mapping[Symbol, Term], goal: Term, given: Callable[[], Sequence[Sample]]
 ) -> Iterator[Template]:
     """The equations that hold in all states of the samples and that mention a number in the state.
@@ -69,12 +69,12 @@ def formulas_of_equations(
     given  returns the samples; it is called only if they are needed.
     """
     structure = TypeStructure(system.definitions)
-    parts = structure.state_parts(types)
+    parts = structure.list_state_parts(types)
     numbers = [p for p, t in parts if structure.is_number(t) and len(p.parameters) < 2]
     lengths = [
         Template(builtin("Len", p.term), p.parameters)
         for p, t in parts
-        if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
+        if is_builtin(structure.unfold(t), "Seq") and len(p.parameters) < 2
     ]
     predicates = (ref(s) for s in system.own if not s.arity)
     sums = [
@@ -88,16 +88,16 @@ def formulas_of_equations(
     samples = given()
     fixed = [Template(ref(c)) for c in system.constants if not c.arity]
     fixed += map(Template, list_constant_sides(goal, system) if sums else ())
-    count = cardinality_of(system)
+    count = find_cardinality(system)
     sets: list[Template] = []
     if count is not None:
-        finite = None if counts_state(goal, system.definitions) else _finite(system)
-        sets += _count_satisfying(count, formulas_of_types(system, types), structure, finite)
+        finite = None if counts_state(goal, system.definitions) else _find_finite_sets(system)
+        sets += _count_satisfying(count, propose_from_types(system, types), structure, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in (*numbers, *lengths) for b in p.parameters)]):
         own = _Parameter(sort)
-        terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
-        state = set(own.terms((*numbers, *lengths)))
-        for sides in _equations(terms, own, samples):
+        terms = [Num(1), *(own.list_terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
+        state = set(own.list_terms((*numbers, *lengths)))
+        for sides in _find_equations(terms, own, samples):
             if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
                 yield Template(write_equation(sides), own.bounds)
 
@@ -117,7 +117,7 @@ class _Parameter:
         self.sort: Final = sort
         self.bounds: Final = () if sort is None else (Bound(self.symbol, sort),)
 
-    def terms(self, formulas: Sequence[Template]) -> Iterator[Term]:
+    def list_terms(self, formulas: Sequence[Template]) -> Iterator[Term]:
         """Yield the closed terms, and apply the unary terms of this sort to the parameter."""
         for formula in formulas:
             if not formula.parameters:
@@ -126,7 +126,7 @@ class _Parameter:
                 yield substitute(formula.term, {formula.parameters[0].symbol: ref(self.symbol)})
 
 
-def cardinality_of(system: TransitionSystem) -> Symbol | None:
+def find_cardinality(system: TransitionSystem) -> Symbol | None:
     """The symbol of FiniteSets!Cardinality, or None if the module gives the name another meaning."""
     entry = system.module.scope.lookup(_COUNT.name)
     if entry is None or (isinstance(entry, Defined) and entry.definition.symbol == _COUNT):
@@ -134,7 +134,7 @@ def cardinality_of(system: TransitionSystem) -> Symbol | None:
     return None
 
 
-def _finite(system: TransitionSystem) -> frozenset[Term]:
+def _find_finite_sets(system: TransitionSystem) -> frozenset[Term]:
     """The sets that are assumed to be finite."""
     parts = (t for s in system.assumed for t in subterms(s))
     return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
@@ -142,7 +142,7 @@ def _finite(system: TransitionSystem) -> frozenset[Term]:
 
 def is_known_finite(sort: Term, system: TransitionSystem) -> bool:
     """Whether the set is finite by its form or by an assumption."""
-    return _is_finite(sort, _finite(system), TypeStructure(system.definitions))
+    return _is_finite(sort, _find_finite_sets(system), TypeStructure(system.definitions))
 
 
 def _is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> bool:
@@ -168,7 +168,7 @@ def _count_satisfying(
             continue  # comparisons with variables do not classify elements
         for element in formula.parameters:
             sort = element.domain
-            if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _UNCOUNTED_SETS):
+            if sort is None or any(is_builtin(structure.unfold(sort), s) for s in _UNCOUNTED_SETS):
                 continue
             if finite is None or _is_finite(sort, finite, structure):
                 these: Term = bind(Binder.FILTER, (element,), term)
@@ -178,11 +178,11 @@ def _count_satisfying(
                 yield Template(Apply(count, (these,)), others)
 
 
-def _equations(
+def _find_equations(
     terms: Sequence[Term], own: _Parameter, samples: Sequence[Sample]
 ) -> Iterator[list[tuple[Term, int]]]:
     """For each equation, the terms with their coefficients; the weighted sum is zero."""
-    values = [_values(term, own, samples) for term in terms]
+    values = [_evaluate(term, own, samples) for term in terms]
     known = [i for i, column in enumerate(values) if column is not None]
     rows = list(dict.fromkeys(zip(*(values[i] for i in known), strict=True)))
     return solve_equations([terms[i] for i in known], rows)
@@ -195,20 +195,20 @@ def solve_equations(terms: Sequence[Term], rows: list[tuple[Any, ...]]) -> Itera
     """
     some = rows[:: max(1, len(rows) // _INITIAL_ROWS)]
     while True:
-        found = _null_space(some, len(terms))
+        found = _find_null_space(some, len(terms))
         wrong = next(
             (row for row in rows for s in found if sum(a * b for a, b in zip(row, s, strict=True))), None
         )
         if wrong is None:
             break
         some.append(wrong)
-    for solution in (*found, *_shorter_combinations(found)):
+    for solution in (*found, *_list_shorter_combinations(found)):
         sides = _join_counts([(terms[i], factor) for i, factor in enumerate(solution) if factor])
         if len(sides) <= _MAX_EQUATION_TERMS:
             yield sides
 
 
-def _shorter_combinations(basis: Sequence[list[int]]) -> Iterator[list[int]]:
+def _list_shorter_combinations(basis: Sequence[list[int]]) -> Iterator[list[int]]:
     """The sums and differences of two equations that have fewer terms than either."""
     for first, second in combinations(basis, 2):
         for sign in (1, -1):
@@ -235,12 +235,12 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
     return others
 
 
-def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int] | None:
+def _evaluate(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int] | None:
     """Evaluate the term in some of the states, for each parameter; None if a value is not an integer."""
     column = []
     for sample in samples:
         states = sample.states[:: max(1, len(sample.states) // _STATES_PER_SAMPLE)]
-        elements = [()] if own.sort is None else [(e,) for e in sample.elements(own.sort)]
+        elements = [()] if own.sort is None else [(e,) for e in sample.list_elements(own.sort)]
         try:
             value = sample.instance.function(term, [b.symbol for b in own.bounds])
             column += [sample.instance.call(value, s, *e) for s in states for e in elements]
@@ -251,10 +251,10 @@ def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int]
     return column
 
 
-def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
+def _find_null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
     """A basis of the integer vectors that are orthogonal to all rows, without those with large entries."""
 
-    def eliminated(row: Sequence[int], pivot: int, by: Sequence[int]) -> Sequence[int]:
+    def eliminate(row: Sequence[int], pivot: int, by: Sequence[int]) -> Sequence[int]:
         if not row[pivot]:
             return row
         new = [a * by[pivot] - b * row[pivot] for a, b in zip(row, by, strict=True)]
@@ -264,11 +264,9 @@ def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
     reduced: dict[int, Sequence[int]] = {}
     for row in rows:
         for pivot, known in reduced.items():
-            row = eliminated(row, pivot, known)
+            row = eliminate(row, pivot, known)
         if (first := next((i for i, v in enumerate(row) if v), None)) is not None:
-            reduced = {pivot: eliminated(known, first, row) for pivot, known in reduced.items()} | {
-                first: row
-            }
+            reduced = {pivot: eliminate(known, first, row) for pivot, known in reduced.items()} | {first: row}
     basis = []
     for free in (i for i in range(width) if i not in reduced):
         vector = {free: Fraction(1)} | {p: Fraction(-row[free], row[p]) for p, row in reduced.items()}
@@ -279,18 +277,18 @@ def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
 
 def write_equation(sides: Sequence[tuple[Term, int]]) -> Term:
     """The equation ``2 * a + b = c`` for the coefficients 2, 1 and -1."""
-    more = [_times(t, n) for t, n in sides if n > 0]
-    less = [_times(t, -n) for t, n in sides if n < 0]
+    more = [_multiply(t, n) for t, n in sides if n > 0]
+    less = [_multiply(t, -n) for t, n in sides if n < 0]
     if len(more) < len(less):
         more, less = less, more
-    return builtin("=", _sum(more), _sum(less))
+    return builtin("=", _add_up(more), _add_up(less))
 
 
-def _times(term: Term, factor: int) -> Term:
+def _multiply(term: Term, factor: int) -> Term:
     if isinstance(term, Num):
         return Num(term.value * factor)
     return term if factor == 1 else builtin("*", Num(factor), term)
 
 
-def _sum(terms: Sequence[Term]) -> Term:
+def _add_up(terms: Sequence[Term]) -> Term:
     return reduce(lambda a, b: builtin("+", a, b), terms) if terms else Num(0)

@@ -17,22 +17,22 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.clauses.nouns import noun
+from tlaverify.search.infer.clauses.nouns import choose_noun
 from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.samples.sample import Sample
 
 _MEMBER_SET = fresh("Q")
 _ANY_SET = fresh("S")
 
 
-def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
+def find_families(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
     """Map each term whose value is a family of nonempty sets, such as Quorum, to the union of its sets.
 
     terms  constant terms; by default the domains of the quantifiers in the next-state relation.
     """
     if terms is None:
-        terms = _constant_domains(instance.system, ())
+        terms = _list_constant_domains(instance.system, ())
     out: dict[Term, frozenset[object]] = {}
     for term in dict.fromkeys(terms):
         with suppress(NotExplored):
@@ -42,7 +42,7 @@ def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict
     return out
 
 
-def _constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Iterator[Term]:
+def _list_constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Iterator[Term]:
     """The constant domains of the quantifiers in the next-state relation and in the formulas."""
     whole = builtin("/\\", system.next, *formulas)
     used = [s for s in symbols_in(whole, system.definitions) if s in system.definitions]
@@ -51,10 +51,10 @@ def _constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Ite
     return (d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions))
 
 
-def declared_families(instance: Instance) -> dict[Term, Term]:
+def find_declared_families(instance: Instance) -> dict[Term, Term]:
     """Map each declared set to the declared family that covers it: Node to Quorum."""
     constants = [ref(c) for c in instance.system.constants if not c.arity]
-    families = families_in(instance, constants)
+    families = find_families(instance, constants)
     return {
         s: family
         for family, union in families.items()
@@ -63,14 +63,14 @@ def declared_families(instance: Instance) -> dict[Term, Term]:
     }
 
 
-def pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
+def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
-    one, two = (fresh(unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
+    one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
     common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
     return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
 
 
-def formulas_of_families(
+def propose_quorum_members(
     formulas: Iterable[Template], families: Mapping[Term, frozenset[object]], instance: Instance
 ) -> Iterator[Template]:
     """Quantify a parameter of each formula, and of its negation, over the members of a quorum."""
@@ -93,7 +93,7 @@ def _evaluates_to(instance: Instance, domain: Term, members: frozenset[object]) 
         return False
 
 
-def facts_of_families(samples: Sequence[Sample], lemmas: Sequence[Term] = ()) -> dict[Term, dict[str, Term]]:
+def guess_family_facts(samples: Sequence[Sample], lemmas: Sequence[Term] = ()) -> dict[Term, dict[str, Term]]:
     r"""Conjecture theorems about each defined family of sets. Keep those that hold in all samples.
 
     The families are those of the actions and the ``lemmas``.
@@ -105,24 +105,24 @@ def facts_of_families(samples: Sequence[Sample], lemmas: Sequence[Term] = ()) ->
     instance = samples[0].instance
     sets = [ref(c) for c in instance.system.constants if not c.arity]
     out = {}
-    for family, members in families_in(instance, _constant_domains(instance.system, lemmas)).items():
+    for family, members in find_families(instance, _list_constant_domains(instance.system, lemmas)).items():
         if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
             continue  # the module's assumptions say what is known of it
-        one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
-        facts = {f"{name}Overlap": pairwise_intersection(instance.system, family)}
+        one, name = Bound(_MEMBER_SET, family), choose_noun(family) or "Family"
+        facts = {f"{name}Overlap": state_pairwise_intersection(instance.system, family)}
         for whole in sets:
             if _evaluates_to(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
-                facts[f"{name}Within{noun(whole)}"] = bind(Binder.FORALL, (one,), within)
+                facts[f"{name}Within{choose_noun(whole)}"] = bind(Binder.FORALL, (one,), within)
                 member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
-                facts[f"{noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
-        if (membership := _membership(family, instance.system)) is not None:
+                facts[f"{choose_noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
+        if (membership := _state_membership(family, instance.system)) is not None:
             facts[f"{name}Members"] = membership
-        out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
+        out[family] = {n: f for n, f in facts.items() if all(s.holds_always(f) for s in samples)}
     return out
 
 
-def _membership(family: Term, system: TransitionSystem) -> Term | None:
+def _state_membership(family: Term, system: TransitionSystem) -> Term | None:
     r"""For ``{Q \in D : IsQuorum(Q)}``, that it has each such set.  Actions may call ``IsQuorum`` itself."""
     body = unfold_head(family, system.own)
     if not isinstance(body, Bind) or body.binder is not Binder.FILTER or len(body.bounds) > 1:
@@ -134,10 +134,10 @@ def _membership(family: Term, system: TransitionSystem) -> Term | None:
     return bind(Binder.FORALL, (Bound(_MEMBER_SET, body.bounds[0].domain),), inside)
 
 
-def facts_of_operators(
+def guess_family_operator_facts(
     samples: Sequence[Sample], types: Mapping[Symbol, Term]
 ) -> dict[Term, dict[str, Term]]:
-    r"""Like ``facts_of_families``, for operators such as ``Quorums(S)`` with a variable argument.
+    r"""Like ``guess_family_facts``, for operators such as ``Quorums(S)`` with a variable argument.
 
     \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
     \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
@@ -145,21 +145,21 @@ def facts_of_operators(
     system = samples[0].instance.system
     sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
     out: dict[Term, dict[str, Term]] = {}
-    for operator in _operators_on_state(system):
+    for operator in _list_operators_on_state(system):
         family = Apply(operator, (ref(_ANY_SET),))
-        name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
+        name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         for sort in islice(sorts, 1):
-            facts = {f"{name}Overlap": pairwise_intersection(system, family), f"{name}Within": within}
+            facts = {f"{name}Overlap": state_pairwise_intersection(system, family), f"{name}Within": within}
             every: dict[str, Term] = {
                 n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
             }
-            if all(s.always(f) for f in every.values() for s in samples):
+            if all(s.holds_always(f) for f in every.values() for s in samples):
                 out[family] = every
     return out
 
 
-def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
+def _list_operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
     r"""Operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that Next calls with a state-dependent S."""
     terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
     calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.members import Members
-from tlaverify.search.infer.grammar.variants import with_parameters, with_parts
+from tlaverify.search.infer.grammar.variants import insert_parameters, insert_parts
 from tlaverify.search.infer.grammar.walk import walk
 from tlaverify.search.infer.problem.atoms import Template, read_off
 from tlaverify.search.infer.problem.type_structure import TypeStructure
@@ -34,85 +34,85 @@ from tlaverify.search.infer.problem.type_structure import TypeStructure
 _CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")
 
 
-def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_from_types(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     r"""Atoms such as ``<<a, b>> \in votes``, ``owner[a] = b`` and ``ticket[a] <= ticket[b]``."""
     structure = TypeStructure(system.definitions)
     numbers: list[Template] = []
     for variable, type_ in types.items():
-        for part, own in structure.parts(ref(variable), type_):
-            if structure.is_number(structure.unfolded(own)):
+        for part, own in structure.list_parts(ref(variable), type_):
+            if structure.is_number(structure.unfold(own)):
                 numbers.append(part)
-            yield from formulas_about(structure, part, own)
+            yield from describe_part(structure, part, own)
     for i, one in enumerate(numbers):
         for j, two in enumerate(numbers):
             if i != j or one.parameters:
-                other, bounds = structure.apart(two.term, two.parameters)
+                other, bounds = structure.rename_apart(two.term, two.parameters)
                 yield Template(builtin("<=", one.term, other), (*one.parameters, *bounds))
                 if i <= j:
                     yield Template(builtin("=", one.term, other), (*one.parameters, *bounds))
 
 
-def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_equal_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """Equations between parts of the state that are sets of one type: ``config[a] = config[b]``."""
     structure = TypeStructure(system.definitions)
-    parts = structure.state_parts(types)
-    sets = [(part, own) for part, own in parts if is_builtin(structure.unfolded(own), "SUBSET")]
+    parts = structure.list_state_parts(types)
+    sets = [(part, own) for part, own in parts if is_builtin(structure.unfold(own), "SUBSET")]
     for (one, own), (two, other) in combinations_with_replacement(sets, 2):
         if own == other:
-            term, bounds = structure.apart(two.term, two.parameters)
+            term, bounds = structure.rename_apart(two.term, two.parameters)
             yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
-def formulas_about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
+def describe_part(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
     r"""Atoms about a part of the state.
 
     For a function whose domain differs between states, they are ``m \in DOMAIN bag`` and
     ``m \in DOMAIN bag /\ bag[m] = n``, which have a value in each state.
     """
-    found = structure.unfolded(type_)
+    found = structure.unfold(type_)
     if is_builtin(found, "BOOLEAN"):
         yield part
     elif is_builtin(found, "SUBSET"):
-        for member, bounds in structure.members(found.args[0]):
+        for member, bounds in structure.list_members(found.args[0]):
             yield Template(builtin("\\in", member, part.term), (*part.parameters, *bounds))
-    elif (partial := structure.partial(found)) is not None:
+    elif (partial := structure.match_partial(found)) is not None:
         keys, values = partial
-        for argument, bounds in structure.members(keys):
+        for argument, bounds in structure.list_members(keys):
             inside = builtin("\\in", argument, builtin("DOMAIN", part.term))
             given = (*part.parameters, *bounds)
             yield Template(inside, given)
-            for inner, own in structure.parts(builtin("APPLY", part.term, argument), values, given):
-                for formula in formulas_about(structure, inner, own):
+            for inner, own in structure.list_parts(builtin("APPLY", part.term, argument), values, given):
+                for formula in describe_part(structure, inner, own):
                     yield Template(builtin("/\\", inside, formula.term), formula.parameters)
     else:
-        for member, bounds in structure.members(type_):
+        for member, bounds in structure.list_members(type_):
             yield Template(builtin("=", part.term, member), (*part.parameters, *bounds))
             if bounds and structure.is_number(found):
                 yield Template(builtin("<=", part.term, member), (*part.parameters, *bounds))
                 yield Template(builtin("<=", member, part.term), (*part.parameters, *bounds))
 
 
-def formulas_of_text(
+def propose_from_text(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term], variants: bool = False
 ) -> Iterator[Template]:
     """Yield the state predicates in the texts, or their variants. Parameters need constant domains."""
     structure = TypeStructure(system.definitions)
-    parts = structure.state_parts(types)
-    found = list(_predicates(system, texts, Members(structure, types)))
+    parts = structure.list_state_parts(types)
+    found = list(_list_predicates(system, texts, Members(structure, types)))
     if not variants:
         yield from (f for f in found if variables_in(f.term, system.definitions))
         return
     for formula in found:
-        unfolded = Template(_without_names(formula.term, system), formula.parameters)
-        yield from with_parameters(unfolded, structure, types)
-        yield from with_parts(formula, structure, parts)
+        unfolded = Template(_unfold_names(formula.term, system), formula.parameters)
+        yield from insert_parameters(unfolded, structure, types)
+        yield from insert_parts(formula, structure, parts)
 
 
-def constant_relations(
+def propose_constant_relations(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     r"""The formulas about constants and elements only: ``<<a, b>> \in Link``, ``Mode = "fast"``."""
-    found = list(_predicates(system, texts, Members(TypeStructure(system.definitions), types)))
+    found = list(_list_predicates(system, texts, Members(TypeStructure(system.definitions), types)))
     found += [
         Template(t)
         for whole in reached(texts, system.definitions)
@@ -126,18 +126,18 @@ def constant_relations(
             yield formula
 
 
-def _without_names(term: Term, system: TransitionSystem) -> Term:
+def _unfold_names(term: Term, system: TransitionSystem) -> Term:
     """Unfold the specification's own definitions if they mention variables."""
     known = system.own.get(term.op) if isinstance(term, Apply) else None
     if isinstance(term, Let):
         with suppress(CannotUnfold):
-            return _without_names(without_let(term), system)
+            return _unfold_names(without_let(term), system)
     elif isinstance(term, Apply) and known and not known.recursive and variables_in(known.body, system.own):
-        return _without_names(expand_call(known, term.args), system)
-    return map_children(term, lambda t: _without_names(t, system))
+        return _unfold_names(expand_call(known, term.args), system)
+    return map_children(term, lambda t: _unfold_names(t, system))
 
 
-def _predicates(system: TransitionSystem, texts: Sequence[Term], members: Members) -> Iterator[Template]:
+def _list_predicates(system: TransitionSystem, texts: Sequence[Term], members: Members) -> Iterator[Template]:
     """The comparisons, quantified formulas and named predicates under the connectives of the texts."""
     definitions = system.definitions
 
@@ -154,4 +154,4 @@ def _predicates(system: TransitionSystem, texts: Sequence[Term], members: Member
         if is_quantified(term) or is_named(term) or is_builtin_of(term, RELATIONS):
             yield from read_off(term, sorts, definitions)
             if not mentions_next(term, definitions):
-                yield from members.free_of(term, sorts)
+                yield from members.abstract_fields(term, sorts)

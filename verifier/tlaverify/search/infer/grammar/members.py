@@ -24,7 +24,7 @@ class Members:
     def __init__(self, structure: TypeStructure, types: Mapping[Symbol, Term]) -> None:
         self._structure, self._types = structure, types
 
-    def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
+    def abstract_fields(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
         """Replace each field of a bound element, such as ``m.bal``, by a new parameter.
 
         sorts  the domains of the variables bound around the formula.
@@ -32,7 +32,7 @@ class Members:
         Yields nothing if there is no such element, or if the formula mentions an element as a whole.
         """
         definitions = self._structure.definitions
-        kinds = {s: self._kind(sorts[s], sorts) for s in term.free if s in sorts}
+        kinds = {s: self._find_element_type(sorts[s], sorts) for s in term.free if s in sorts}
         members = {s: t for s, t in kinds.items() if t is not None and variables_in(sorts[s], definitions)}
         if not members:
             return
@@ -41,35 +41,39 @@ class Members:
         for part in dict.fromkeys(subterms(term)):
             if is_builtin(part, "APPLY") and isinstance(part.args[0], Apply):
                 whole = members.get(part.args[0].op)
-                type_ = None if whole is None else self._field(whole, part.args[1])
+                type_ = None if whole is None else self._find_field_type(whole, part.args[1])
                 if type_ is not None:
-                    fields[part], own = self._structure.variable(type_)
+                    fields[part], own = self._structure.make_variable(type_)
                     bounds.update((b.symbol, type_) for b in own)
         yield from read_off(replace_terms(term, fields), bounds, definitions)
 
-    def _kind(self, domain: Term, sorts: Mapping[Symbol, Term]) -> Term | None:
+    def _find_element_type(self, domain: Term, sorts: Mapping[Symbol, Term]) -> Term | None:
         """The constant set that contains the elements of a set, if the types determine it."""
         if isinstance(domain, Bind):
             inner = domain.bounds[0].domain
-            return self._kind(inner, sorts) if domain.binder is Binder.FILTER and inner is not None else None
+            return (
+                self._find_element_type(inner, sorts)
+                if domain.binder is Binder.FILTER and inner is not None
+                else None
+            )
         if not isinstance(domain, Apply) or domain.args:
             return None
         if domain.op.kind is Kind.BOUND:
             around = sorts.get(domain.op)
             if is_builtin(around, "SUBSET"):
-                return self._kind(around.args[0], sorts)
+                return self._find_element_type(around.args[0], sorts)
             return None
         whole = self._types.get(domain.op)
-        found = None if whole is None else self._structure.unfolded(whole)
+        found = None if whole is None else self._structure.unfold(whole)
         return found.args[0] if is_builtin(found, "SUBSET") else None
 
-    def _field(self, type_: Term, key: Term) -> Term | None:
+    def _find_field_type(self, type_: Term, key: Term) -> Term | None:
         """The type of a field, if all records with this field agree on it."""
-        found = self._structure.unfolded(type_)
+        found = self._structure.unfold(type_)
         if not isinstance(found, Apply):
             return None
         if is_builtin(found, "\\cup"):
-            kinds = {t for a in found.args if (t := self._field(a, key)) is not None}
+            kinds = {t for a in found.args if (t := self._find_field_type(a, key)) is not None}
             return kinds.pop() if len(kinds) == 1 else None
         if is_builtin(found, "RECSET") and isinstance(key, Str):
             return dict(zip(found.args[::2], found.args[1::2], strict=True)).get(key)

@@ -13,23 +13,27 @@ from itertools import combinations_with_replacement
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.infer.grammar.from_types import formulas_about
-from tlaverify.search.infer.grammar.variants import type_of
+from tlaverify.search.infer.grammar.from_types import describe_part
+from tlaverify.search.infer.grammar.variants import find_type
 from tlaverify.search.infer.grammar.walk import Domains, walk
 from tlaverify.search.infer.problem.atoms import Template, read_off
-from tlaverify.search.infer.problem.definedness import ALWAYS, own_condition
+from tlaverify.search.infer.problem.definedness import ALWAYS, state_own_condition
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
-def formulas_of_definedness(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
+def propose_definedness(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
     """The conditions of the partial operators in the texts, as far as they depend on the state."""
-    for term, sorts in _terms(system, texts):
+    for term, sorts in _list_terms(system, texts):
         field = is_builtin(term, "APPLY") and isinstance(term.args[1], Str)
-        if not field and (condition := own_condition(term)) != ALWAYS and variables_in(condition, system.own):
+        if (
+            not field
+            and (condition := state_own_condition(term)) != ALWAYS
+            and variables_in(condition, system.own)
+        ):
             yield from read_off(condition, sorts, system.definitions)
 
 
-def formulas_of_nested_terms(
+def propose_nested_terms(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     """The atoms of the types for each part of the state that the texts index by another part.
@@ -38,47 +42,47 @@ def formulas_of_nested_terms(
     """
     structure, seen = TypeStructure(system.definitions), set[Term]()
     indexed: dict[Symbol, None] = {}
-    for term, sorts in _terms(system, texts):
+    for term, sorts in _list_terms(system, texts):
         nested = is_builtin(term, "APPLY") and variables_in(term.args[1], system.own)
-        if nested and isinstance(term, Apply) and (type_ := type_of(term, structure, types)) is not None:
+        if nested and isinstance(term, Apply) and (type_ := find_type(term, structure, types)) is not None:
             for value in (v for v in read_off(term, sorts, system.definitions) if v.term not in seen):
                 seen.add(value.term)
-                for part, own in structure.parts(value.term, type_, value.parameters):
-                    yield from formulas_about(structure, part, own)
+                for part, own in structure.list_parts(value.term, type_, value.parameters):
+                    yield from describe_part(structure, part, own)
             if isinstance(function := term.args[0], Apply) and function.op in types:
                 indexed[function.op] = None
     for variable in indexed:
-        if not is_builtin(type_ := structure.unfolded(types[variable]), "[->]"):
+        if not is_builtin(type_ := structure.unfold(types[variable]), "[->]"):
             continue
-        domain = {*structure.alternatives(type_.args[0])}
-        for index, values in structure.state_parts(types):
-            if len(index.parameters) < 2 and domain <= {*structure.alternatives(values)}:
+        domain = {*structure.list_alternatives(type_.args[0])}
+        for index, values in structure.list_state_parts(types):
+            if len(index.parameters) < 2 and domain <= {*structure.list_alternatives(values)}:
                 target = builtin("APPLY", ref(variable), index.term)
-                for part, own in structure.parts(target, type_.args[1], index.parameters):
-                    yield from formulas_about(structure, part, own)
+                for part, own in structure.list_parts(target, type_.args[1], index.parameters):
+                    yield from describe_part(structure, part, own)
 
 
-def formulas_of_equal_parts(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+def propose_equal_parts(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """Equations between parts of the state that hold identifiers from one set, or sequences of one type."""
     parts = [
         (
             part,
             {
                 a
-                for a in structure.alternatives(type_)
-                if not is_builtin_of(structure.unfolded(a), ("{}", "SUBSET"))
+                for a in structure.list_alternatives(type_)
+                if not is_builtin_of(structure.unfold(a), ("{}", "SUBSET"))
             },
         )
-        for part, type_ in structure.state_parts(types)
+        for part, type_ in structure.list_state_parts(types)
         if not structure.is_plain_number(type_)
     ]
     for (one, own), (two, other) in combinations_with_replacement(parts, 2):
         if own & other and (one is not two or one.parameters):
-            term, bounds = structure.apart(two.term, two.parameters)
+            term, bounds = structure.rename_apart(two.term, two.parameters)
             yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
-def _terms(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[tuple[Term, Domains]]:
+def _list_terms(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[tuple[Term, Domains]]:
     own = system.own
 
     def unfold(call: Apply) -> bool:

@@ -13,24 +13,24 @@ from tlaverify.search.infer.problem.atoms import Template, read_off
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
-def formulas_of_numbers(
+def propose_computed_numbers(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     """The formulas ``a <= b`` where a is computed in the specification, and b is computed or in the state."""
     structure = TypeStructure(system.definitions)
-    parts = structure.state_parts(types)
+    parts = structure.list_state_parts(types)
     stored = [part for part, own in parts if structure.is_number(own)]
     computed = {f.term: f for f in _find_arithmetic(system, texts)}
     for part, own in parts:
-        if is_builtin(structure.unfolded(own), "Seq"):
+        if is_builtin(structure.unfold(own), "Seq"):
             length = builtin("Len", part.term)
             computed.setdefault(length, Template(length, part.parameters))
     terms = list(computed.values())
-    number, bounds = structure.variable(builtin("Nat"))
+    number, bounds = structure.make_variable(builtin("Nat"))
     for i, one in enumerate(terms):
         for two in (*stored, *terms[:i], Template(number, bounds)):
             if variables_in(builtin("+", one.term, two.term), system.definitions):
-                other, more = structure.apart(two.term, two.parameters)
+                other, more = structure.rename_apart(two.term, two.parameters)
                 yield Template(builtin("<=", one.term, other), (*one.parameters, *more))
                 yield Template(builtin("<=", other, one.term), (*one.parameters, *more))
 

@@ -39,7 +39,7 @@ def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
 def quantify_atoms(atoms: Sequence[Atom]) -> Iterator[Template]:
     """Each atom with some of its parameters quantified."""
     for atom in atoms:
-        bounds = _bounds(atom)
+        bounds = _list_bounds(atom)
         for count in range(1, len(bounds) + 1):
             for chosen in combinations(bounds, count):
                 rest = tuple(b for b in bounds if b not in chosen)
@@ -47,7 +47,7 @@ def quantify_atoms(atoms: Sequence[Atom]) -> Iterator[Template]:
                     yield Template(bind(binder, chosen, atom.term), rest)
 
 
-def pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
+def pair_atoms(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
     r"""``\E x \in S : a(x) /\ b(x)``, where each atom may be negated.
 
     inside  whether S is a parameter that ranges over a family, such as Quorum.  Else S is the sort of x.
@@ -88,15 +88,15 @@ def _join_atoms(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound,
     """
     own = [placeholder(f"y{k}") for k in range(len(a.sorts))]
     first = tuple(Bound(own[k], s) for k, s in enumerate(a.sorts) if k != i)
-    left = a.at(ref(_X if k == i else own[k]) for k in range(len(own)))
+    left = a.apply(ref(_X if k == i else own[k]) for k in range(len(own)))
     others = [k for k in range(len(b.sorts)) if k != j]
     choices = [[None, *(f.symbol for f in first if f.domain == b.sorts[k])] for k in others]
     for pick in product(*choices):
         new = {k: placeholder(f"z{k}") for k, shared in zip(others, pick, strict=True) if shared is None}
         chosen = {k: shared or new[k] for k, shared in zip(others, pick, strict=True)}
-        right = b.at(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))
+        right = b.apply(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))
         yield (*first, *(Bound(s, b.sorts[k]) for k, s in new.items())), left, right
 
 
-def _bounds(atom: Atom) -> tuple[Bound, ...]:
+def _list_bounds(atom: Atom) -> tuple[Bound, ...]:
     return tuple(Bound(p, s) for p, s in zip(atom.parameters, atom.sorts, strict=True))

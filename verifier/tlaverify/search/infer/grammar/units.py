@@ -40,7 +40,7 @@ class _Unifier(Sorts):
             self.index.unify(found.parts[0].parts[0])
         return self.index if name == "Len" else found
 
-    def parameters(self, formula: Template) -> dict[Symbol, Sort]:
+    def infer_parameters(self, formula: Template) -> dict[Symbol, Sort]:
         """Infer sorts from the formula, and return those of its parameters."""
         sorts = {b.symbol: Sort() for b in formula.parameters}
         self._sort(formula.term, sorts)
@@ -54,10 +54,10 @@ class TermUnits(_Unifier):
         super().__init__(system)
         self.analyse((system.init, system.next, *goals))
 
-    def unit(self, term: Term, scope: Iterable[Bound]) -> Sort | None:
+    def infer_unit(self, term: Term, scope: Iterable[Bound]) -> Sort | None:
         """The unit of a number, which is that of its first summand.  None if it fits every unit."""
         if is_builtin(term, "+"):
-            return self.unit(term.args[0], scope)
+            return self.infer_unit(term.args[0], scope)
         if isinstance(term, Num):
             return None
         sorts: dict[Symbol, Sort] = {}
@@ -81,10 +81,10 @@ class AbstractTypes:
     def agree(self, formula: Template) -> bool:
         """Whether the formula relates only numbers of the same unit."""
         unifier, units = self._copy()
-        unifier.parameters(formula)
+        unifier.infer_parameters(formula)
         return len({unit.representative for unit in units}) == len(units)
 
-    def with_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
+    def mark_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
         """Give index parameters the domain INDICES. Also yield each formula with the index 0.
 
         One variable of a lemma can then be an index in several atoms, and is never a term in another one.
@@ -92,7 +92,7 @@ class AbstractTypes:
         definitions = self._problem.system.definitions
         for formula in formulas:
             unifier, _ = self._copy()
-            sorts = unifier.parameters(formula)
+            sorts = unifier.infer_parameters(formula)
             indices = [
                 b.symbol
                 for b in formula.parameters

@@ -16,33 +16,35 @@ from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
-def with_parameters(
+def insert_parameters(
     formula: Template, structure: TypeStructure, types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     """The variants of the formula in which a new parameter replaces a part of the state."""
     for part in dict.fromkeys(subterms(formula.term)):
         if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
-            type_ = type_of(part, structure, types)
-            if type_ is not None and not _compound(structure.unfolded(type_)):
-                new, bounds = structure.variable(type_)
+            type_ = find_type(part, structure, types)
+            if type_ is not None and not _is_compound(structure.unfold(type_)):
+                new, bounds = structure.make_variable(type_)
                 term = replace_terms(formula.term, {part: new})
                 if not any(t == part for t in subterms(term)):
                     yield Template(term, (*formula.parameters, *bounds))
 
 
-def with_parts(
+def insert_parts(
     formula: Template, structure: TypeStructure, parts: Iterable[tuple[Template, Term]]
 ) -> Iterator[Template]:
     """The variants of the formula in which a part of the state replaces a parameter of the same type."""
     for parameter in formula.parameters:
         for part, type_ in parts:
             if type_ == parameter.domain:
-                value, bounds = structure.apart(part.term, part.parameters)
+                value, bounds = structure.rename_apart(part.term, part.parameters)
                 rest = tuple(b for b in formula.parameters if b is not parameter)
                 yield Template(substitute(formula.term, {parameter.symbol: value}), (*rest, *bounds))
 
 
-def with_numerals(formula: Template, structure: TypeStructure, numerals: Iterable[Num]) -> Iterator[Template]:
+def insert_numerals(
+    formula: Template, structure: TypeStructure, numerals: Iterable[Num]
+) -> Iterator[Template]:
     """The variants of the formula in which a number replaces a parameter."""
     for parameter in formula.parameters:
         if parameter.domain is not None and structure.is_number(parameter.domain):
@@ -51,14 +53,14 @@ def with_numerals(formula: Template, structure: TypeStructure, numerals: Iterabl
                 yield Template(substitute(formula.term, {parameter.symbol: numeral}), rest)
 
 
-def type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
+def find_type(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
     """The type of a part of the state; None for other terms."""
     if term.op.kind is Kind.VARIABLE:
         return types.get(term.op)
     if not is_builtin(term, "APPLY") or not isinstance(term.args[0], Apply):
         return None
-    whole = type_of(term.args[0], structure, types)
-    found = None if whole is None else structure.unfolded(whole)
+    whole = find_type(term.args[0], structure, types)
+    found = None if whole is None else structure.unfold(whole)
     if not isinstance(found, Apply):
         return None
     if is_builtin(found, "[->]"):
@@ -70,5 +72,5 @@ def type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term])
     return None
 
 
-def _compound(type_: Term) -> bool:
+def _is_compound(type_: Term) -> bool:
     return is_builtin_of(type_, ("[->]", "RECSET", "\\X", "SUBSET", "Seq", "{}", "BOOLEAN", "\\cup"))

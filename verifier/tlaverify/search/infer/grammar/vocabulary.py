@@ -11,7 +11,7 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.infer.problem.atoms import Atom, Template, normal
+from tlaverify.search.infer.problem.atoms import Atom, Template, normalise
 from tlaverify.search.infer.problem.definedness import Definedness
 from tlaverify.search.infer.samples.columns import UNDEFINED, Columns
 from tlaverify.search.infer.samples.sample import Sample
@@ -40,7 +40,7 @@ class AtomTable:
         self._max_instances: Final = max_instances
         self.atoms: Final[list[Atom]] = []
         self._samples: Final = list(samples)
-        self._trials: Final = [_columns(s, t) for s, t in zip(samples, trials, strict=True)]
+        self._trials: Final = [_make_columns(s, t) for s, t in zip(samples, trials, strict=True)]
         self._ground = [0] * len(samples)
         system = samples[0].instance.system
         numbers = builtin("Int" if system.module.scope.lookup("Int") else "Nat")
@@ -52,7 +52,7 @@ class AtomTable:
         """Admit the formulas that are not redundant, and return the new atoms."""
         new: list[Atom] = []
         for formula in formulas:
-            formula = normal(formula)
+            formula = normalise(formula)
             key = (formula.term, tuple(b.domain for b in formula.parameters))
             if key in self._seen:
                 continue
@@ -91,7 +91,7 @@ class AtomTable:
 
     def relate(self, formulas: Iterable[Template]) -> None:
         """Admit relations between constants. ``generalise`` uses them as side conditions."""
-        for formula in dict.fromkeys(map(normal, formulas)):
+        for formula in dict.fromkeys(map(normalise, formulas)):
             sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
             names = tuple(b.symbol for b in formula.parameters)
             atom = Atom(len(self.atoms), formula.term, names, sorts, _ALONE)
@@ -117,7 +117,7 @@ class AtomTable:
         sample.extend(self.atoms)
         self._samples.append(sample)
         self._ground.append(len(sample.ground))
-        self._trials.append(_columns(sample, trials))
+        self._trials.append(_make_columns(sample, trials))
 
     def _fits(self, atom: Atom) -> bool:
         """Whether the atom has few enough ground instances."""
@@ -137,9 +137,9 @@ class AtomTable:
         with suppress(*UNDEFINED):
             needed: list[Term] = []
             values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self._samples, strict=True)]
-            for condition in conjuncts(self._definedness.condition(atom.term)):
+            for condition in conjuncts(self._definedness.state_condition(atom.term)):
                 partial = replace(atom, term=conjunction([*needed, condition]))
-                if (fewer := [t.of(partial) for t in self._trials]) != values:
+                if (fewer := [t.compute(partial) for t in self._trials]) != values:
                     needed, values = [*needed, condition], fewer
             atom = replace(atom, term=conjunction([*needed, atom.term]), tier=max(atom.tier, 1))
             return atom if 0 < len(needed) <= _MAX_CONDITIONS and self._is_new(atom) else None
@@ -147,7 +147,7 @@ class AtomTable:
 
     def _is_new(self, atom: Atom) -> bool:
         """Raises one of UNDEFINED."""
-        values = [(t.of(atom), t.all) for t in self._trials]
+        values = [(t.compute(atom), t.all) for t in self._trials]
         if all(v in (0, full) for found, full in values for v in found):
             return False
         same = tuple(frozenset(found) for found, _ in values)
@@ -158,5 +158,5 @@ class AtomTable:
         return True
 
 
-def _columns(sample: Sample, states: Sequence[State]) -> Columns:
-    return Columns(sample.instance, states, sample.elements)
+def _make_columns(sample: Sample, states: Sequence[State]) -> Columns:
+    return Columns(sample.instance, states, sample.list_elements)

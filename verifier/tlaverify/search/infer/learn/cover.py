@@ -15,7 +15,7 @@ from contextlib import suppress
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
 """Looks for an uncovered state outside the sample.  Returns the atoms in which it agrees with the given
@@ -80,9 +80,9 @@ class _SetCover:
         if not left:
             choices = allowed & ~alike
         else:
-            choices = self._closest(left, allowed) if size > 1 else self._common(left, allowed)
+            choices = self._find_closest(left, allowed) if size > 1 else self._find_common(left, allowed)
         charge(Operation.LEARNER_NODE, 1 + choices.bit_count() // 8)  # a leaf takes an eighth of the time
-        for bit in ones(choices):
+        for bit in list_ones(choices):
             more = named | self._named[bit]
             if len(more) <= self._elements:
                 self.cover(self._find_uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
@@ -91,7 +91,7 @@ class _SetCover:
     def _find_uncovered(self, left: int, bit: int) -> int:
         return left & (self._columns[bit] if self._row >> bit & 1 else ~self._columns[bit])
 
-    def _closest(self, left: int, allowed: int) -> int:
+    def _find_closest(self, left: int, allowed: int) -> int:
         """The atoms in which an uncovered state differs from the given state.  A state with few of them is
         preferred."""
         best, fewest = 0, -1
@@ -107,7 +107,7 @@ class _SetCover:
             rest = left >> shift << shift or left
         return best
 
-    def _common(self, left: int, allowed: int) -> int:
+    def _find_common(self, left: int, allowed: int) -> int:
         """The candidates for the last atom: those in which several uncovered states differ from the state."""
         rest = left
         for _ in range(_LOOKED_AT):

@@ -14,7 +14,7 @@ from typing import Final
 
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 _TARGETS: Final = 4
 """The number of ground instances of the lemma that are aimed at.
@@ -28,18 +28,18 @@ For a true lemma, it would never end.
 """
 
 
-def violating_state(lemma: Lemma, sample: Sample) -> State | None:
+def find_violating_state(lemma: Lemma, sample: Sample) -> State | None:
     """A reachable state in which the lemma is false, if one is found; the same in each run."""
-    choose, ground = Random(1), lemma.instances(sample)
+    choose, ground = Random(1), lemma.list_instances(sample)
     for true, false in choose.sample(ground, min(len(ground), _TARGETS)):
-        wanted = dict.fromkeys(ones(true), True) | dict.fromkeys(ones(false), False)
-        found = _best_first(wanted, _nearest(wanted, sample, choose), sample)
+        wanted = dict.fromkeys(list_ones(true), True) | dict.fromkeys(list_ones(false), False)
+        found = _search_best_first(wanted, _pick_nearest(wanted, sample, choose), sample)
         if found is not None:
             return found
     return None
 
 
-def _nearest(wanted: dict[int, bool], sample: Sample, choose: Random) -> list[State]:
+def _pick_nearest(wanted: dict[int, bool], sample: Sample, choose: Random) -> list[State]:
     """For each literal, pick a sampled state that satisfies all the other literals."""
     out = []
     for missing in wanted:
@@ -49,17 +49,17 @@ def _nearest(wanted: dict[int, bool], sample: Sample, choose: Random) -> list[St
                 states &= sample.columns[bit] if value else ~sample.columns[bit]
         if states:
             shift = choose.randrange(states.bit_length())
-            out.append(sample.states[shift + next(iter(ones(states >> shift)))])
+            out.append(sample.states[shift + next(iter(list_ones(states >> shift)))])
     return out
 
 
-def _best_first(wanted: dict[int, bool], start: list[State], sample: Sample) -> State | None:
+def _search_best_first(wanted: dict[int, bool], start: list[State], sample: Sample) -> State | None:
     """A state with the wanted values of atoms.  Of equally close states, the newest is expanded first."""
     age, seen = count(0, -1), set(start)
     queue = [(0, next(age), state) for state in start]
     heapq.heapify(queue)
     while queue and len(seen) < _STATES:
-        for state in sample.successors(heapq.heappop(queue)[2]):
+        for state in sample.list_successors(heapq.heappop(queue)[2]):
             if state not in seen:
                 seen.add(state)
                 distance = sum(sample.holds(bit, state) != value for bit, value in wanted.items())

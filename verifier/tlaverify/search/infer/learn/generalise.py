@@ -13,7 +13,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.search.infer.learn.cover import NoMoreCovers, Refute
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 _MAX_VARIABLES: Final = 5
 _MAX_RELATED: Final = 12
@@ -49,7 +49,7 @@ class Generaliser:
         self.refuted_by_model += not (holds := lemma.holds_in(self._model))
         return holds
 
-    def lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
+    def build_lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
         """Generalise the cube that ``cover`` selects from ``row``. Returns None if a sample refutes it.
 
         First, each element becomes a variable.  Guards, and literals about constants such as
@@ -59,13 +59,13 @@ class Generaliser:
         cover = tuple(cover)
         ground = sample, cover, row & sum(1 << bit for bit in cover)
         if ground not in self._known:
-            first = _most_specific(sample, row, cover)
+            first = _build_most_specific(sample, row, cover)
             if first.key not in self._known:
-                self._known[first.key] = self._general(first) if self.holds(first) else None
+                self._known[first.key] = self._generalise(first) if self.holds(first) else None
             self._known[ground] = self._known[first.key]
         return self._known[ground]
 
-    def refutation(
+    def find_refutation(
         self, sample: Sample, row: int, chosen: Sequence[int], others: Iterable[int]
     ) -> frozenset[int] | None:
         """Find a sampled counterexample to a clause. Return the atoms on which it agrees with ``row``.
@@ -76,10 +76,10 @@ class Generaliser:
 
         None if the clause is true.
         """
-        elements = _elements(sample, chosen)
-        clause = _most_specific(sample, row, chosen)
+        elements = _list_elements(sample, chosen)
+        clause = _build_most_specific(sample, row, chosen)
         for known in self._samples:
-            found = clause.violation(known)
+            found = clause.find_violation(known)
             if found is None:
                 continue
             values, state = found
@@ -95,7 +95,7 @@ class Generaliser:
             return frozenset(alike)
         return None
 
-    def _general(self, lemma: Lemma) -> Lemma:
+    def _generalise(self, lemma: Lemma) -> Lemma:
         for literal in lemma.literals:
             if literal.atom in self._samples[0].relations:
                 rest = Lemma(lemma.sorts, lemma.guards, [x for x in lemma.literals if x != literal])
@@ -110,23 +110,23 @@ class Generaliser:
             if self.holds(wider := Lemma(lemma.sorts, guards, lemma.literals)):
                 lemma = wider
         while len(lemma.sorts) < _MAX_VARIABLES:
-            split = next((x for x in _splits(lemma) if self.holds(x)), None)
+            split = next((x for x in _list_splits(lemma) if self.holds(x)), None)
             if split is None:
                 break
             lemma = split
         return lemma
 
 
-def _elements(sample: Sample, cover: Iterable[int]) -> list[tuple[Any, Term]]:
+def _list_elements(sample: Sample, cover: Iterable[int]) -> list[tuple[Any, Term]]:
     """The elements that the atoms mention, with their sorts."""
     ground = (sample.ground[bit] for bit in cover)
     return list(dict.fromkeys(e for atom, values in ground for e in zip(values, atom.sorts, strict=True)))
 
 
-def _most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
+def _build_most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
     """The lemma with a variable for each element, and with all guards that the elements satisfy."""
     cover = list(cover)
-    elements = _elements(sample, cover)
+    elements = _list_elements(sample, cover)
     literals = []
     for bit in cover:
         atom, values = sample.ground[bit]
@@ -149,13 +149,13 @@ def _most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
         if (
             isinstance(b, frozenset)
             and not isinstance(a, frozenset)
-            and any(a in s for s in sample.elements(other))
+            and any(a in s for s in sample.list_elements(other))
         ):
             guards.append(Guard("\\in" if a in b else "\\notin", i, j))
     return Lemma([sort for _, sort in elements], guards, literals)
 
 
-def _splits(lemma: Lemma) -> Iterable[Lemma]:
+def _list_splits(lemma: Lemma) -> Iterable[Lemma]:
     """The variants of the lemma in which a new variable replaces one occurrence of a repeated variable."""
     places: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
     for k, literal in enumerate(lemma.literals):
@@ -173,7 +173,9 @@ def _splits(lemma: Lemma) -> Iterable[Lemma]:
             yield Lemma((*lemma.sorts, lemma.sorts[variable]), lemma.guards, literals)
 
 
-def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int, limit: float = inf) -> Refute:
+def make_refuter(
+    generaliser: Generaliser, sample: Sample, row: int, usable: int, limit: float = inf
+) -> Refute:
     """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses.
 
     limit  after this many refutations, the search for covers ends.
@@ -188,8 +190,8 @@ def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int, lim
         alike = next((a for a in reversed(known) if not bits & ~a), None)
         if alike is None:
             elements = frozenset().union(*(sample.named[bit] for bit in chosen))
-            others = (bit for bit in ones(usable) if sample.named[bit] <= elements)
-            if (found := generaliser.refutation(sample, row, chosen, others)) is None:
+            others = (bit for bit in list_ones(usable) if sample.named[bit] <= elements)
+            if (found := generaliser.find_refutation(sample, row, chosen, others)) is None:
                 return None
             known.append(alike := sum(1 << bit for bit in found))
         return alike

@@ -24,28 +24,28 @@ def widen_labels(lemma: Lemma, table: AtomTable, holds: Callable[[Lemma], bool])
 
     alone = len(lemma.literals) == 1
     for n, literal in enumerate(lemma.literals):
-        if not literal.positive or (compared := _comparison(literal.atom)) is None:
+        if not literal.positive or (compared := _split_comparison(literal.atom)) is None:
             continue
         labels = [
             other[1]
             for atom in table.atoms
             if atom.sorts == literal.atom.sorts
-            and (other := _comparison(atom))
+            and (other := _split_comparison(atom))
             and other[0] == compared[0]
-            and (atom is literal.atom or (holds(_with_atom(lemma, n, atom)) and (alone or occurs(atom))))
+            and (atom is literal.atom or (holds(_replace_atom(lemma, n, atom)) and (alone or occurs(atom))))
         ]
         if len(labels) > 1:
             term = builtin("\\in", compared[0], builtin("{}", *labels))
-            lemma = _with_atom(lemma, n, table.adopt(replace(literal.atom, term=term)))
+            lemma = _replace_atom(lemma, n, table.adopt(replace(literal.atom, term=term)))
     return lemma
 
 
-def _with_atom(lemma: Lemma, n: int, atom: Atom) -> Lemma:
+def _replace_atom(lemma: Lemma, n: int, atom: Atom) -> Lemma:
     literals = [replace(x, atom=atom) if i == n else x for i, x in enumerate(lemma.literals)]
     return Lemma(lemma.sorts, lemma.guards, literals)
 
 
-def _comparison(atom: Atom) -> tuple[Term, Term] | None:
+def _split_comparison(atom: Atom) -> tuple[Term, Term] | None:
     """The two sides of an equation with a label: a string or a declared constant. None for other atoms."""
     if not is_builtin(atom.term, "="):
         return None

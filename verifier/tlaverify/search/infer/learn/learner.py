@@ -53,9 +53,9 @@ class SynthesisState:
         self.generaliser = Generaliser(self.samples, self.model)
         self.written = [x for x in self.written if self.generaliser.holds(x)]
 
-    def written_against(self, cti: CTI) -> list[Lemma]:
+    def select_written(self, cti: CTI) -> list[Lemma]:
         """Return the written candidates that exclude the CTI."""
-        return cti.excluded_by(x for x in self.written if x not in self.banned)
+        return cti.list_violated(x for x in self.written if x not in self.banned)
 
     def is_inductive(self, lemma: Lemma) -> bool | None:
         """Whether the lemma is inductive relative to ``lemmas``; None if a circuit cannot express it."""
@@ -70,12 +70,14 @@ class SynthesisState:
         """Whether the lemma excludes all CTIs with this target and action in the CTI's instance."""
         return cti.oracle.can_express(lemma) and cti.oracle.resolves(cti, (*self.assumed, lemma))
 
-    def usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
+    def select_usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
         """The bits of the ground atoms up to ``tier`` that mention only these variables."""
         return sum(
             1 << i
             for i, (atom, _) in enumerate(sample.ground)
-            if atom.tier <= tier and atom.index not in self.misread and sample.variables(atom) <= variables
+            if atom.tier <= tier
+            and atom.index not in self.misread
+            and sample.get_variables(atom) <= variables
         )
 
 
@@ -88,15 +90,19 @@ class Learner:
 
     share: float = 1.0
 
-    def candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
+    def propose_candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
         """Return lemmas that exclude the CTI and hold in all samples, the best first."""
-        written = state.written_against(cti)
-        return [x for x in written if state.is_inductive(x)] or self.clauses(cti, state, written) or written
+        written = state.select_written(cti)
+        return (
+            [x for x in written if state.is_inductive(x)]
+            or self.propose_clauses(cti, state, written)
+            or written
+        )
 
-    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+    def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         """Return the preferred candidates if none of the ``written`` ones is inductive."""
         relevant = cti.oracle.slice(cti) if written else frozenset()
-        return [x for x in written if cti.oracle.sample.variables(x.literals[0].atom) & relevant]
+        return [x for x in written if cti.oracle.sample.get_variables(x.literals[0].atom) & relevant]
 
     def abandon(self, lemma: Lemma, cti: CTI, state: SynthesisState) -> None:
         """Give up a lemma, because no candidate excludes its CTI."""

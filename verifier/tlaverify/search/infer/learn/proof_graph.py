@@ -47,7 +47,7 @@ TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
 """Returns the types that a lemma or the goal depends on, if they need lemmas themselves."""
 
 
-def proof_graph(
+def select_lemmas(
     oracles: Sequence[CtiOracle],
     lemmas: Sequence[Lemma],
     proved: Sequence[Lemma] = (),
@@ -63,7 +63,7 @@ def proof_graph(
     for target in todo:  # grows during the iteration
         new = sorted((x for x in lemmas if x not in have), key=lambda x: x.weight, reverse=True)
         old = sorted((x for x in have if x not in proved), key=lambda x: x.weight, reverse=True)
-        needs[target] = _enough(oracles, [x for x in (*new, *old, *proved) if x != target], target)
+        needs[target] = _minimise_premises(oracles, [x for x in (*new, *old, *proved) if x != target], target)
         have += [x for x in needs[target] if x not in have]
         todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
     return LemmaProposal(tuple(have), needs)
@@ -75,14 +75,14 @@ def split_by_action(oracles: Sequence[CtiOracle], graph: LemmaProposal) -> Lemma
 
     def needs(target: Lemma | None, action: Term) -> tuple[Lemma | None, ...]:
         own = () if target is None else (target,)
-        kept = _enough(oracles, graph.needs[target], target, action)
+        kept = _minimise_premises(oracles, graph.needs[target], target, action)
         alone = all(o.check((*own, *kept), target, action, goal=False) is Consecution.HOLDS for o in oracles)
         return kept if alone else (None, *kept)
 
     return replace(graph, by_action={t: tuple(needs(t, a) for a in actions) for t in graph.needs})
 
 
-def needed_so_far(
+def list_needed(
     oracles: Sequence[CtiOracle],
     lemmas: Sequence[Lemma],
     found_for: Mapping[Lemma, Lemma | None],
@@ -104,26 +104,26 @@ def needed_so_far(
         else:
             others = sorted((x for x in lemmas if x != target), key=lambda x: x.weight, reverse=True)
             others.sort(key=lambda x: (x in todo, x not in open_))
-            needs = list(_enough(oracles, [*others, *proved], target))
+            needs = list(_minimise_premises(oracles, [*others, *proved], target))
         todo += [x for x in (*needs, *types_of(target)) if x not in todo and x not in proved]
     return [x for x in lemmas if x in todo]
 
 
-def _enough(
+def _minimise_premises(
     oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
 ) -> tuple[Lemma, ...]:
     """Return a minimal set of lemmas that makes ``target`` inductive. Earlier lemmas are dropped first."""
     own = () if target is None else (target,)
 
-    def core(needed: list[Lemma], untested: list[Lemma]) -> set[Lemma] | None:
+    def find_core(needed: list[Lemma], untested: list[Lemma]) -> set[Lemma] | None:
         union: set[Lemma] = set()
         for oracle in oracles:
-            if (found := oracle.lemma_core((*own, *needed, *untested), target, action)) is None:
+            if (found := oracle.find_lemma_core((*own, *needed, *untested), target, action)) is None:
                 return None
             union |= found
         return union
 
-    return tuple(sorted(minimal(lemmas, core), key=lambda x: x.weight))
+    return tuple(sorted(minimal(lemmas, find_core), key=lambda x: x.weight))
 
 
 def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None) -> bool:
@@ -131,7 +131,7 @@ def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma
     return any(o.check(lemmas, target) is Consecution.FAILS for o in oracles)
 
 
-def without_ctis(
+def keep_inductive(
     oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = ()
 ) -> list[Lemma]:
     """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
@@ -139,7 +139,7 @@ def without_ctis(
     return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])
 
 
-def smaller_graph(
+def shrink_proposal(
     oracles: Sequence[CtiOracle], graph: LemmaProposal, proved: Sequence[Lemma], types_of: TypesOf
 ) -> LemmaProposal:
     """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
@@ -153,8 +153,8 @@ def smaller_graph(
     for lemma in heaviest_first:
         rest = [x for x in lemmas if x != lemma]
         if len(rest) < len(lemmas) and not has_cti(oracles, [*proved, *rest], None):
-            rest = without_ctis(oracles, rest, proved)
+            rest = keep_inductive(oracles, rest, proved)
             roots = dict.fromkeys([None, *(t for x in (None, *rest) for t in types_of(x))])
             if not any(has_cti(oracles, [*proved, *rest], root) for root in roots):
                 lemmas = rest
-    return graph if lemmas == own else proof_graph(oracles, lemmas, proved, types_of)
+    return graph if lemmas == own else select_lemmas(oracles, lemmas, proved, types_of)

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CtiOracle
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 
@@ -25,7 +25,7 @@ class Reason:
     action: str
 
 
-def reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> list[Reason]:
+def find_reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> list[Reason]:
     """A reason for each dependency in the graph, if an instance has a step that shows it."""
     out = []
     for target, needs in graph.needs.items():
@@ -33,8 +33,8 @@ def reasons(oracles: Sequence[CtiOracle], graph: LemmaProposal, goal: Term) -> l
         for lemma in needs:
             others = [x for x in needs if x != lemma]
             for oracle in oracles:
-                if cti := oracle.counterexample((*own, *others), target):
-                    action = oracle.find_breaking_action(cti, goal if target is None else statement(target))
+                if cti := oracle.find_counterexample((*own, *others), target):
+                    action = oracle.find_breaking_action(cti, goal if target is None else state_lemma(target))
                     out.append(Reason(lemma, TYPES if isinstance(target, TypeLemma) else target, action))
                     break
     return list(dict.fromkeys(out))

@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.infer.learn.cover import covers
-from tlaverify.search.infer.learn.generalise import refuter
+from tlaverify.search.infer.learn.generalise import make_refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
 _MAX_REFUTATIONS: Final = 60
@@ -29,7 +29,7 @@ class SetCover(Learner):
     tier_costs: Sequence[int]
     max_elements: Sequence[int]
 
-    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+    def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         # a written predicate may be much harder to prove than the clause that this CTI needs
         if resolving := [x for x in super().clauses(cti, state, written) if state.resolves(x, cti)]:
             return resolving
@@ -38,16 +38,16 @@ class SetCover(Learner):
         for cost in range(1, self.max_cost + 2):
             enough = bool(out)
             if cost <= self.max_cost:
-                out.update(dict.fromkeys(self._of_cost(cti, state, relevant, cost)))
+                out.update(dict.fromkeys(self._list_clauses_of_cost(cti, state, relevant, cost)))
             if not out and relevant != every:
-                out.update(dict.fromkeys(self._of_cost(cti, state, every, cost - 1)))
+                out.update(dict.fromkeys(self._list_clauses_of_cost(cti, state, every, cost - 1)))
             # a lemma over all subsets is hard to prove; the next cost level usually has a simpler one
             subsets = any(is_builtin(s, "SUBSET") for x in out if len(x.literals) > cost for s in x.sorts)
             if enough or (out and not subsets):
                 break
         return sorted(out, key=lambda x: x.weight)
 
-    def _of_cost(
+    def _list_clauses_of_cost(
         self, cti: CTI, state: SynthesisState, variables: frozenset[Symbol], cost: int
     ) -> Iterator[Lemma]:
         constants = cti.oracle.sample.instance.constants
@@ -60,18 +60,18 @@ class SetCover(Learner):
                 if not state.grammar.extend():
                     return
                 state.generaliser.forget()
-            row, usable = sample.row(cti.before), state.usable(sample, tier, variables)
+            row, usable = sample.compute_row(cti.before), state.select_usable(sample, tier, variables)
             found = covers(
                 sample,
                 row,
                 usable,
                 cost - tier_cost,
                 self.max_elements[tier],
-                refute=refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
+                refute=make_refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
                 if state.model in state.held
                 else lambda _: None,
             )
-            lemmas = (state.generaliser.lemma(sample, row, cover) for cover in found)
+            lemmas = (state.generaliser.build_lemma(sample, row, cover) for cover in found)
             allowed = (x for x in lemmas if x and x not in state.banned)
             # A lemma excludes the state from which it was generalised, but perhaps not in other bounds.
-            yield from allowed if sample is cti.oracle.sample else cti.excluded_by(allowed)
+            yield from allowed if sample is cti.oracle.sample else cti.list_violated(allowed)

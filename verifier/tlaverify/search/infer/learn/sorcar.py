@@ -13,11 +13,11 @@ from dataclasses import dataclass
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import keeps_numbers
 from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.infer.learn.cover import covers
-from tlaverify.search.infer.learn.generalise import refuter
+from tlaverify.search.infer.learn.generalise import make_refuter
 from tlaverify.search.infer.learn.learner import Learner, SynthesisState
 
 
@@ -30,15 +30,15 @@ class Sorcar(Learner):
     max_candidates: int
     walks: int
 
-    def candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
+    def propose_candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
         """Return the shortest clauses that exclude the CTI; within its slice, if possible."""
-        if written := state.written_against(cti):
+        if written := state.select_written(cti):
             return written
         sample, row = cti.oracle.sample, cti.row
         with_numbers: list[Lemma] = []  # the last resort, because solvers have no trigger for a number
         for variables in dict.fromkeys((cti.oracle.slice(cti), frozenset(sample.instance.system.variables))):
-            usable = state.usable(sample, 1, variables)
-            refute = refuter(state.generaliser, sample, row, usable)
+            usable = state.select_usable(sample, 1, variables)
+            refute = make_refuter(state.generaliser, sample, row, usable)
             for size in range(1, self.max_atoms + 1):
                 found = covers(
                     sample,
@@ -49,18 +49,19 @@ class Sorcar(Learner):
                     limit=self.max_candidates,
                     refute=refute,
                 )
-                lemmas = dict.fromkeys(state.generaliser.lemma(sample, row, cover) for cover in found)
+                lemmas = dict.fromkeys(state.generaliser.build_lemma(sample, row, cover) for cover in found)
                 new = sorted(
-                    cti.excluded_by(x for x in lemmas if x and x not in state.banned), key=lambda x: x.weight
+                    cti.list_violated(x for x in lemmas if x and x not in state.banned),
+                    key=lambda x: x.weight,
                 )
-                if provable := [x for x in new if not keeps_numbers(statement(x))]:
+                if provable := [x for x in new if not keeps_numbers(state_lemma(x))]:
                     return provable
                 with_numbers = with_numbers or new
         return with_numbers
 
     def abandon(self, lemma: Lemma, cti: CTI, state: SynthesisState) -> None:
         super().abandon(lemma, cti, state)
-        sample, both = cti.oracle.sample, (cti.before, cti.oracle.successor(cti))
+        sample, both = cti.oracle.sample, (cti.before, cti.oracle.read_successor(cti))
         try:
             sample.add(*spread(sample.instance, self.walks, sample.bounds, both))
         except NotExplored:

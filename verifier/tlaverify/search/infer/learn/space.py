@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
-from tlaverify.search.infer.cti.refusal import TOO_LARGE, refusal
+from tlaverify.search.infer.cti.refusal import TOO_LARGE, build_refusal
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import GrammarContext
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
@@ -42,42 +42,42 @@ class SynthesisSpace:
     def has_circuit(self) -> bool:
         return bool(self._oracles)
 
-    def instances(self, problem: Problem) -> Instances:
+    def get_instances(self, problem: Problem) -> Instances:
         """The instances, for the goal of this problem."""
         if problem is not self._instances.problem:
-            self._instances = self._instances.for_goal(problem)
+            self._instances = self._instances.copy_for_goal(problem)
         return self._instances
 
-    def oracle(self, problem: Problem, sample: Sample, limit: int) -> CtiOracle:
+    def get_oracle(self, problem: Problem, sample: Sample, limit: int) -> CtiOracle:
         """Raises one of TOO_LARGE if the circuit needs more than ``limit`` ground formulas."""
         if sample in self._oracles:
-            return self._oracles[sample].for_goal(problem)
+            return self._oracles[sample].copy_for_goal(problem)
         if limit <= self._exceeded.get(sample, 0):
             raise TooLarge
         self._exceeded[sample] = limit
         self._oracles[sample] = CtiOracle(problem, sample, limit, self.strategy.sizes.wider_steps)
-        return self._oracles[sample].for_goal(problem)
+        return self._oracles[sample].copy_for_goal(problem)
 
-    def first_oracles(self, instances: Instances) -> list[CtiOracle]:
+    def get_first_oracles(self, instances: Instances) -> list[CtiOracle]:
         """The oracles for the searched samples with small circuits. Raises NotSearched if there are none."""
         problem, sizes = instances.problem, self.strategy.sizes
         first, further, _ = sizes.ground_limits
-        samples, oracles = list(sizes.samples(sizes.search, instances)), list[CtiOracle]()
+        samples, oracles = list(sizes.take_samples(sizes.search, instances)), list[CtiOracle]()
         for sample in samples:
             if oracles and oracles[0].first_size > self.strategy.max_eager_gates:
                 self.deferred.setdefault(sample)
                 continue
             with suppress(*TOO_LARGE):
-                oracles.append(self.oracle(problem, sample, further if oracles else first))
+                oracles.append(self.get_oracle(problem, sample, further if oracles else first))
         if oracles:
             return oracles
         for sample in instances.sample_ever_smaller():
             with suppress(*TOO_LARGE):
-                return [self.oracle(problem, sample, first)]
-        self._refusal = self._refusal or refusal(problem, samples[-1], first)
+                return [self.get_oracle(problem, sample, first)]
+        self._refusal = self._refusal or build_refusal(problem, samples[-1], first)
         raise self._refusal
 
-    def grammar(
+    def get_grammar(
         self, instances: Instances, oracles: Sequence[CtiOracle], on_stage: Callable[[str], None]
     ) -> Grammar:
         """The grammar, whose table evaluates the atoms in the oracles' samples and in the held samples."""
@@ -85,9 +85,9 @@ class SynthesisSpace:
             rules, sizes = self.strategy.grammar, self.strategy.sizes
             searched, held = (
                 [o.sample for o in oracles],
-                [*self.deferred, *sizes.samples(sizes.held, instances)],
+                [*self.deferred, *sizes.take_samples(sizes.held, instances)],
             )
-            trials = [trial_states(o) if rules.first else [] for o in oracles]
+            trials = [draw_trial_states(o) if rules.first else [] for o in oracles]
             table = AtomTable([*searched, *held], trials + [[] for _ in held], rules.max_instances)
             self._grammar = Grammar(rules, GrammarContext(instances, searched, table), on_stage)
         for oracle in oracles:
@@ -97,10 +97,13 @@ class SynthesisSpace:
     def join(self, oracle: CtiOracle) -> None:
         """Evaluate all atoms in the oracle's sample."""
         if self._grammar is not None and oracle.sample not in self._grammar.table.samples:
-            self._grammar.table.join(oracle.sample, trial_states(oracle))
+            self._grammar.table.join(oracle.sample, draw_trial_states(oracle))
 
 
-def trial_states(oracle: CtiOracle) -> list[State]:
+def draw_trial_states(oracle: CtiOracle) -> list[State]:
     """Some reachable states, and random ones that are probably unreachable."""
     states = oracle.sample.states
-    return [*states[:: max(1, len(states) // (_TRIAL_STATES // 2))], *oracle.random_states(_TRIAL_STATES)]
+    return [
+        *states[:: max(1, len(states) // (_TRIAL_STATES // 2))],
+        *oracle.draw_random_states(_TRIAL_STATES),
+    ]

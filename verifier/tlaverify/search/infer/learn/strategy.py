@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.models.states.constants import small_instances
-from tlaverify.search.infer.grammar.families import families_in
+from tlaverify.search.infer.grammar.families import find_families
 from tlaverify.search.infer.grammar.grammar import GrammarRules
-from tlaverify.search.infer.grammar.sequences import formulas_of_sequences
+from tlaverify.search.infer.grammar.sequences import propose_from_sequences
 from tlaverify.search.infer.learn.learner import Learner
 from tlaverify.search.infer.learn.set_cover import SetCover
 from tlaverify.search.infer.learn.sorcar import Sorcar
@@ -28,17 +28,17 @@ _LEARNERS: Final[Mapping[str, type[Learner]]] = {
     "sorcar": Sorcar,
 }
 _SAMPLES: Final[Mapping[str, Callable[[Instances, SizePlan], Iterable[Sample]]]] = {
-    "small": lambda instances, _: instances.first(),
-    "largest-complete": lambda instances, _: instances.largest_complete(),
-    "first-deep": lambda instances, plan: instances.deep(plan.deep)[:1],
-    "other-deep": lambda instances, plan: instances.deep(plan.deep)[1:],
-    "smaller": lambda instances, _: instances.smaller(),
-    "larger": lambda instances, _: instances.larger(),
-    "others": lambda instances, _: instances.others(),
+    "small": lambda instances, _: instances.sample_first(),
+    "largest-complete": lambda instances, _: instances.sample_largest_complete(),
+    "first-deep": lambda instances, plan: instances.sample_deep(plan.deep)[:1],
+    "other-deep": lambda instances, plan: instances.sample_deep(plan.deep)[1:],
+    "smaller": lambda instances, _: instances.sample_smaller(),
+    "larger": lambda instances, _: instances.sample_larger(),
+    "others": lambda instances, _: instances.sample_others(),
 }
 _REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
-    "sequences": lambda problem: any(formulas_of_sequences(problem.system, problem.typing.types)),
-    "quorums": lambda problem: bool(families_in(small_instances(problem.system, 2)[0])),
+    "sequences": lambda problem: any(propose_from_sequences(problem.system, problem.typing.types)),
+    "quorums": lambda problem: bool(find_families(small_instances(problem.system, 2)[0])),
 }
 
 
@@ -55,7 +55,7 @@ class SizePlan:
     wider_steps: bool = False
     deep: Sequence[tuple[int, int]] = ()
 
-    def samples(self, which: str, instances: Instances) -> Iterable[Sample]:
+    def take_samples(self, which: str, instances: Instances) -> Iterable[Sample]:
         """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
         return _SAMPLES[which](instances, self)
 
@@ -92,7 +92,7 @@ def read_strategies(text: str) -> dict[str, InferenceStrategy]:
     """Parse strategies in the format of ``strategies.toml``, and return them by name."""
     data = tomllib.loads(text)
 
-    def learner(name: str) -> Learner:
+    def make_learner(name: str) -> Learner:
         fields: dict[str, Any] = {}
         while name in data["learner"]:  # a learner inherits the fields of its kind
             fields = data["learner"][name] | fields
@@ -106,7 +106,7 @@ def read_strategies(text: str) -> dict[str, InferenceStrategy]:
             | {
                 "sizes": SizePlan(**own["sizes"]),
                 "grammar": GrammarRules(**own.get("grammar", {})),
-                "learners": tuple(map(learner, own["learners"])),
+                "learners": tuple(map(make_learner, own["learners"])),
             }
         )
         for name, own in data["strategy"].items()

@@ -16,26 +16,26 @@ from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import conjunction
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.clauses.statement import statement
+from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
 from tlaverify.search.infer.cti.refusal import TOO_LARGE
-from tlaverify.search.infer.grammar.call_stacks import call_stacks
-from tlaverify.search.infer.learn.directed import violating_state
+from tlaverify.search.infer.grammar.call_stacks import guess_call_stacks
+from tlaverify.search.infer.learn.directed import find_violating_state
 from tlaverify.search.infer.learn.labels import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.proof_graph import (
     LemmaProposal,
     has_cti,
-    needed_so_far,
-    proof_graph,
-    smaller_graph,
-    without_ctis,
+    keep_inductive,
+    list_needed,
+    select_lemmas,
+    shrink_proposal,
 )
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
-from tlaverify.search.infer.learn.written import written_lemmas
+from tlaverify.search.infer.learn.written import list_written_lemmas
 from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample
 
@@ -87,19 +87,23 @@ class Synthesis:
     ) -> None:
         self.problem, self.strategy, self.budget, self._on_stage = problem, strategy, budget, on_stage
         self._space = space or SynthesisSpace(problem, strategy)
-        self.instances = self._space.instances(problem)
-        self.oracles = self._space.first_oracles(self.instances)
-        grammar = self._space.grammar(self.instances, self.oracles, on_stage)
+        self.instances = self._space.get_instances(problem)
+        self.oracles = self._space.get_first_oracles(self.instances)
+        grammar = self._space.get_grammar(self.instances, self.oracles, on_stage)
         samples = grammar.table.samples
-        written = written_lemmas(problem, grammar.table, samples, list(call_stacks(problem, samples)))
+        written = list_written_lemmas(
+            problem, grammar.table, samples, list(guess_call_stacks(problem, samples))
+        )
         held = [s for s in samples if all(o.sample is not s for o in self.oracles)]
-        self.state = state = SynthesisState(self.oracles, held, grammar, written, self.instances.of_model())
+        self.state = state = SynthesisState(
+            self.oracles, held, grammar, written, self.instances.sample_model()
+        )
         if problem.typing.open:
             state.types = {v: TypeLemma(v, type_) for v, type_ in problem.typing.types.items()}
         self._offered: set[Lemma] = set()
         self.assume(proved)
         state.restart(())
-        state.restart(without_ctis(self.oracles, state.written, state.proved))
+        state.restart(keep_inductive(self.oracles, state.written, state.proved))
         self.rounds = 0
         self.last: CTI | None = None
         self._learners = list(strategy.learners)
@@ -114,7 +118,7 @@ class Synthesis:
         state, system = self.state, self.problem.system
         for foreign in (x for x in proved if x not in self._offered):
             self._offered.add(foreign)
-            if set(system.variables).issuperset(variables_in(statement(foreign), system.definitions)):
+            if set(system.variables).issuperset(variables_in(state_lemma(foreign), system.definitions)):
                 with suppress(NotExplored, OutOfSteps, *TOO_LARGE):
                     literals = [replace(x, atom=state.grammar.table.adopt(x.atom)) for x in foreign.literals]
                     lemma = Lemma(foreign.sorts, foreign.guards, literals)
@@ -122,7 +126,7 @@ class Synthesis:
                         state.proved.append(lemma)
         state.lemmas = [x for x in state.lemmas if x not in state.proved]
 
-    def types_of(self, target: Lemma | None) -> list[TypeLemma]:
+    def list_open_types(self, target: Lemma | None) -> list[TypeLemma]:
         """The open types of the target's variables, and of the variables from which these are computed."""
         if not self.state.types or isinstance(target, TypeLemma):
             return []
@@ -132,8 +136,8 @@ class Synthesis:
                 conjunction([self.problem.searched, *self.problem.steps]), system.definitions
             )
         else:
-            variables = tuple(v for x in target.literals for v in sample.variables(x.atom))
-        needed = dependencies_of(system).closure(variables)
+            variables = tuple(v for x in target.literals for v in sample.get_variables(x.atom))
+        needed = get_dependencies(system).reach(variables)
         return [lemma for v, lemma in self.state.types.items() if v in needed]
 
     def run(
@@ -155,10 +159,10 @@ class Synthesis:
         while True:
             checkpoint()
             on_round()
-            if (cti := self._next_cti()) is None:
-                graph = proof_graph(self.oracles, state.lemmas, state.proved, self.types_of)
+            if (cti := self._find_next_cti()) is None:
+                graph = select_lemmas(self.oracles, state.lemmas, state.proved, self.list_open_types)
                 if self.strategy.minimises:
-                    graph = smaller_graph(self.oracles, graph, state.proved, self.types_of)
+                    graph = shrink_proposal(self.oracles, graph, state.proved, self.list_open_types)
                 if proved(graph) or self._passes_tests(graph):
                     return graph
                 continue
@@ -168,9 +172,9 @@ class Synthesis:
             if self.rounds >= rounds and (self.spent >= share or self.rounds >= _MAX_ROUNDS_FACTOR * rounds):
                 return Stop.PAUSED
             if self._is_spent():
-                if not self._next_learner(larger_share=True):
+                if not self._start_next_learner(larger_share=True):
                     return Stop.BUDGET_SPENT
-            elif cti.excluded_by(state.assumed):
+            elif cti.list_violated(state.assumed):
                 self._drop_misread(cti)
             elif cti.target is not None and len(state.lemmas) >= self._prune_at:
                 self._prune()
@@ -188,25 +192,27 @@ class Synthesis:
 
     def add_instance(self, counterexample: Counterexample) -> bool:
         """Add the instance in which a step of the proof was refuted. Returns False if that is impossible."""
-        if (sample := self.instances.like(counterexample)) is not None:
+        if (sample := self.instances.sample_like(counterexample)) is not None:
             with suppress(*TOO_LARGE):
-                self._join(self._oracle(sample), self.state.lemmas)
+                self._join(self._get_oracle(sample), self.state.lemmas)
                 return True
         return False
 
-    def _next_cti(self) -> CTI | None:
+    def _find_next_cti(self) -> CTI | None:
         lemmas, assumed = self.state.lemmas, self.state.assumed
-        types = dict.fromkeys(t for x in (None, *lemmas) for t in self.types_of(x))
-        ctis = (o.counterexample(assumed, target) for o in self.oracles for target in (*types, None, *lemmas))
+        types = dict.fromkeys(t for x in (None, *lemmas) for t in self.list_open_types(x))
+        ctis = (
+            o.find_counterexample(assumed, target) for o in self.oracles for target in (*types, None, *lemmas)
+        )
         return next(filter(None, ctis), None)
 
     def _learn(self, cti: CTI) -> bool:
         """Exclude the CTI by a new lemma, or abandon its target. Returns False if no learner is left."""
         state, learner = self.state, self._learners[0]
         self.rounds += 1
-        candidates = learner.candidates(cti, state)
+        candidates = learner.propose_candidates(cti, state)
         if not candidates and self._hold_model():
-            candidates = learner.candidates(cti, state)
+            candidates = learner.propose_candidates(cti, state)
         if candidates:
             narrow = self._choose(candidates, cti)
             if narrow is not None and not self._refute(lemma := self._widen(narrow)):
@@ -221,8 +227,8 @@ class Synthesis:
         elif cti.target is not None:
             learner.abandon(cti.target, cti, state)
         else:
-            return self._next_learner()
-        return len(state.lemmas) <= self.strategy.max_lemmas or self._next_learner(larger_share=True)
+            return self._start_next_learner()
+        return len(state.lemmas) <= self.strategy.max_lemmas or self._start_next_learner(larger_share=True)
 
     def _hold_model(self) -> bool:
         """Let the states of the user's model guide the learners, if they have refuted candidates."""
@@ -236,7 +242,7 @@ class Synthesis:
         state.restart(state.lemmas)
         return True
 
-    def _next_learner(self, larger_share: bool = False) -> bool:
+    def _start_next_learner(self, larger_share: bool = False) -> bool:
         """Start afresh with the next learner. Returns False if there is none."""
         current, *later = self._learners
         if later := [x for x in later if not larger_share or x.share > current.share]:
@@ -296,7 +302,7 @@ class Synthesis:
     def _refute(self, lemma: Lemma) -> bool:
         """Search for a reachable state that falsifies the lemma. If there is one, add it to its sample."""
         for sample in dict.fromkeys(self.state.samples):
-            if not sample.complete and (state := violating_state(lemma, sample)) is not None:
+            if not sample.complete and (state := find_violating_state(lemma, sample)) is not None:
                 sample.add(state)
                 self.state.banned.add(lemma)
                 self.state.restart(x for x in self.state.lemmas if x.holds_in(sample))
@@ -306,9 +312,9 @@ class Synthesis:
     def _drop_misread(self, cti: CTI) -> None:
         """Ban the lemmas that the circuit takes for true although they are false in the CTI's state."""
         state = self.state
-        state.misread |= cti.oracle.misread(cti)
+        state.misread |= cti.oracle.find_misread(cti)
         wrong = {x for x in state.lemmas if any(y.atom.index in state.misread for y in x.literals)}
-        wrong.update(cti.excluded_by(state.assumed))
+        wrong.update(cti.list_violated(state.assumed))
         state.proved = [x for x in state.proved if x not in wrong]
         state.banned |= wrong
         state.lemmas = [x for x in state.lemmas if x not in wrong]
@@ -316,9 +322,11 @@ class Synthesis:
     def _prune(self) -> None:
         """Keep the lemmas that the goal needs. After repeated overfitting, try an inductive subset first."""
         state = self.state
-        kept = without_ctis(self.oracles, state.lemmas, state.proved) if self._joined > 1 else None
+        kept = keep_inductive(self.oracles, state.lemmas, state.proved) if self._joined > 1 else None
         if kept is None or state.types or has_cti(self.oracles, [*state.proved, *kept], None):
-            kept = needed_so_far(self.oracles, state.lemmas, self._learned_for, state.proved, self.types_of)
+            kept = list_needed(
+                self.oracles, state.lemmas, self._learned_for, state.proved, self.list_open_types
+            )
         state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 
@@ -326,7 +334,7 @@ class Synthesis:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
         sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)
-        for sample in chain(list(self._space.deferred), sizes.samples(sizes.tests, self.instances)):
+        for sample in chain(list(self._space.deferred), sizes.take_samples(sizes.tests, self.instances)):
             checkpoint()
             held = sample in self.state.held
             if sample in self._tested or (
@@ -336,7 +344,7 @@ class Synthesis:
             sample.extend(atoms)
             true = all(x.holds_in(sample) for x in graph.lemmas)
             try:
-                oracle = self._oracle(sample)
+                oracle = self._get_oracle(sample)
                 answer = graph.check(oracle) if true else Consecution.FAILS
             except TOO_LARGE:
                 continue
@@ -360,8 +368,8 @@ class Synthesis:
         self.state.proved = [x for x in self.state.proved if oracle.can_express(x)]
         self.state.restart(x for x in lemmas if x.holds_in(oracle.sample))
 
-    def _oracle(self, sample: Sample) -> CtiOracle:
+    def _get_oracle(self, sample: Sample) -> CtiOracle:
         limit = self.strategy.sizes.ground_limits[1 if sample in self._space.deferred else 2]
-        oracle = self._space.oracle(self.problem, sample, limit)
+        oracle = self._space.get_oracle(self.problem, sample, limit)
         oracle.escaping = self.oracles[0].escaping
         return oracle

@@ -22,7 +22,7 @@ from tlaverify.search.infer.learn.generalise import Generaliser
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.set_cover import SetCover
 from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.search.infer.samples.sample import Sample, list_ones
 
 _TRIES: Final = 2
 """The number of cores that are looked for among the same atoms.
@@ -49,22 +49,24 @@ class UnsatCores(SetCover):
 
     max_members: int
 
-    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+    def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         oracle, sample, row, generaliser = cti.oracle, cti.oracle.sample, cti.row, state.generaliser
         found: dict[Lemma | None, None] = {}
-        if (harmless := oracle.harmless(cti)) is not None:
-            usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
+        if (harmless := oracle.encode_harmless(cti)) is not None:
+            usable = _select_bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
             # instead of "not all members of Q are secondaries", a lemma names the member that is not one
-            usable &= ~_bits(sample, lambda atom: atom.quantified) | row
-            clauses = _clauses(oracle, generaliser, harmless, row, usable, max_members=self.max_members)
+            usable &= ~_select_bits(sample, lambda atom: atom.quantified) | row
+            clauses = _propose_clauses(
+                oracle, generaliser, harmless, row, usable, max_members=self.max_members
+            )
             for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
-                for chosen in (clause, _strongest(oracle, generaliser, row, clause, usable)):
-                    found[generaliser.lemma(sample, row, chosen)] = None
-        lemmas = cti.excluded_by(x for x in found if x and x not in state.banned)
+                for chosen in (clause, _strengthen(oracle, generaliser, row, clause, usable)):
+                    found[generaliser.build_lemma(sample, row, chosen)] = None
+        lemmas = cti.list_violated(x for x in found if x and x not in state.banned)
         return sorted(lemmas, key=lambda x: x.weight) or super().clauses(cti, state, written)
 
 
-def _clauses(
+def _propose_clauses(
     oracle: CtiOracle, generaliser: Generaliser, harmless: Lit, row: int, usable: int, max_members: int
 ) -> list[tuple[int, ...]]:
     """Return clauses that negate a subset of an unsat core and hold in all samples.
@@ -73,8 +75,8 @@ def _clauses(
     number of servers, but two servers are a quorum only if there are three.
     """
     sample = oracle.sample
-    unequal = _bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
-    members = _members(sample)
+    unequal = _select_bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
+    members = _map_members(sample)
     found: dict[tuple[int, ...], None] = {}
     for count in range(max_members + 1):
         for named in combinations(members, count):
@@ -82,20 +84,20 @@ def _clauses(
             for member, bits in members.items():
                 allowed &= usable if member in named else ~bits
             for some in (allowed & ~unequal, allowed):
-                for core in oracle.unsat_cores(harmless, row, some, _TRIES):
-                    found.update(dict.fromkeys(_true_parts(generaliser, sample, row, core)))
+                for core in oracle.find_unsat_cores(harmless, row, some, _TRIES):
+                    found.update(dict.fromkeys(_find_true_parts(generaliser, sample, row, core)))
         if found and min(map(len, found)) <= _SHORT:
             break
     return list(found)
 
 
-def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
+def _find_true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
     """Return the shortest subsets of the core whose generalised clauses hold in all samples.
 
     A clause can be true of the elements in the core only because one of them is special, such as the least
     number.  Other elements then refute it, and each such refutation also rules out other clauses.
     """
-    literals = list(ones(core))
+    literals = list(list_ones(core))
     if len(literals) > _MAX_CORE_LITERALS:
         return []
     refuted: list[frozenset[int]] = []
@@ -104,7 +106,7 @@ def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -
         for chosen in combinations(literals, size):
             if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
                 continue
-            against = generaliser.refutation(sample, row, chosen, literals)
+            against = generaliser.find_refutation(sample, row, chosen, literals)
             if against is None:
                 found.append(chosen)
             else:
@@ -114,7 +116,7 @@ def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -
     return []
 
 
-def _strongest(
+def _strengthen(
     oracle: CtiOracle, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
 ) -> tuple[int, ...]:
     """Replace literals by weaker ones as long as the clause that denies them stays true.
@@ -124,7 +126,7 @@ def _strongest(
     """
     sample, typed = oracle.sample, oracle.typed
     holds = [c if row >> i & 1 else typed.all & ~c for i, c in enumerate(typed.columns)]
-    choices = [i for i in ones(usable) if holds[i] != typed.all]
+    choices = [i for i in list_ones(usable) if holds[i] != typed.all]
     choices.sort(key=lambda i: holds[i].bit_count(), reverse=True)
     refuted: list[frozenset[int]] = []
     todo = list(clause)
@@ -132,14 +134,14 @@ def _strongest(
         old = todo.pop(0)
         rest = [x for x in clause if x != old]
         weaker = [i for i in choices if i not in clause and not holds[old] & ~holds[i]]
-        elements = _elements(sample, clause)
+        elements = _count_elements(sample, clause)
         for new in weaker:
             chosen = (*rest, new)
-            if holds[new] == holds[old] and _elements(sample, chosen) >= elements:
+            if holds[new] == holds[old] and _count_elements(sample, chosen) >= elements:
                 continue  # it says the same of no fewer elements
             if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
                 continue
-            against = generaliser.refutation(sample, row, chosen, [*rest, *weaker])
+            against = generaliser.find_refutation(sample, row, chosen, [*rest, *weaker])
             if against is None:
                 clause = chosen
                 todo = [x for x in clause if x != new]
@@ -150,18 +152,18 @@ def _strongest(
 
 def _is_short(sample: Sample, clause: Iterable[int]) -> bool:
     """Whether the atoms mention few enough elements."""
-    return _elements(sample, clause) <= _MAX_VARIABLES
+    return _count_elements(sample, clause) <= _MAX_VARIABLES
 
 
-def _elements(sample: Sample, clause: Iterable[int]) -> int:
+def _count_elements(sample: Sample, clause: Iterable[int]) -> int:
     """The number of elements that the atoms mention."""
     ground = (sample.ground[bit] for bit in clause)
     return len({e for atom, own in ground for e in zip(own, atom.sorts, strict=True)})
 
 
-def _members(sample: Sample) -> dict[Any, int]:
+def _map_members(sample: Sample) -> dict[Any, int]:
     """Map each member of a quorum, such as a server, to the bits of the atoms that mention it."""
-    everything = [e for sort in sample.sorts for e in sample.elements(sort)]
+    everything = [e for sort in sample.sorts for e in sample.list_elements(sort)]
     inside = {e for whole in everything if isinstance(whole, frozenset) for e in whole}
     out = {e: 0 for e in everything if e in inside}
     for i, (_, elements) in enumerate(sample.ground):
@@ -171,7 +173,7 @@ def _members(sample: Sample) -> dict[Any, int]:
     return out
 
 
-def _bits(sample: Sample, chosen: Callable[[Atom], bool]) -> int:
+def _select_bits(sample: Sample, chosen: Callable[[Atom], bool]) -> int:
     """The ground instances of the chosen atoms."""
     known: dict[int, bool] = {}
     out = 0

@@ -37,15 +37,15 @@ _ANSWERS: Final = 100
 _FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")
 
 
-def written_lemmas(
+def list_written_lemmas(
     problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term] = ()
 ) -> list[Lemma]:
     """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
     out, variables = [], set(problem.system.variables)
     own = [c for c in problem.conjectures if variables >= {*variables_in(c, problem.system.definitions)}]
-    for term in [*list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES], *conjectures, *own]:
+    for term in [*list(dict.fromkeys(_list_predicates(problem)))[:_MAX_PREDICATES], *conjectures, *own]:
         try:
-            if vocabulary.has(term) or all(_always(s, term) for s in samples):
+            if vocabulary.has(term) or all(_holds_always(s, term) for s in samples):
                 lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))
                 if all(map(lemma.holds_in, samples)):
                     out.append(lemma)
@@ -54,44 +54,44 @@ def written_lemmas(
     return out
 
 
-def written_predicates(problem: Problem) -> list[Term]:
+def list_written_predicates(problem: Problem) -> list[Term]:
     """The hints, the invariants of the model, and the module's predicates, each split into its conjuncts."""
-    nothing_known = replace(problem, goal=builtin("TRUE"), typing=problem.typing.only(()))
-    return list(dict.fromkeys(_predicates(nothing_known)))[:_MAX_PREDICATES]
+    nothing_known = replace(problem, goal=builtin("TRUE"), typing=problem.typing.restrict(()))
+    return list(dict.fromkeys(_list_predicates(nothing_known)))[:_MAX_PREDICATES]
 
 
-def true_definitions(instances: Instances) -> list[Apply]:
+def list_true_definitions(instances: Instances) -> list[Apply]:
     """Return the module's predicates that hold in the smallest instance, except goal and types.
 
     Conjunctions of earlier ones are left out.  Raises Violated.
     """
-    system, new = instances.problem.system, set(_predicates(instances.problem))
+    system, new = instances.problem.system, set(_list_predicates(instances.problem))
     out = []
-    for term in map(ref, _defined_predicates(instances.problem)):
+    for term in map(ref, _list_defined_predicates(instances.problem)):
         parts = {term, *all_conjuncts(term, system.definitions)}
         if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
             with suppress(NotExplored, OutOfSteps, RecursionError):
-                if (sample := instances.smallest()) is not None and _always(sample, term):
+                if (sample := instances.sample_smallest()) is not None and _holds_always(sample, term):
                     out.append(term)
                     new -= parts
     return out
 
 
-def lemma_of(predicate: Term, number: int) -> Lemma:
+def make_lemma(predicate: Term, number: int) -> Lemma:
     """Wrap a predicate as a lemma, without an atom table. ``number`` is the lemma's identity."""
     return Lemma((), (), (Literal(Atom(number, predicate, (), (), 0), (), False),))
 
 
-def _always(sample: Sample, term: Term) -> bool:
+def _holds_always(sample: Sample, term: Term) -> bool:
     """Whether the predicate is true in all states.  Raises OutOfSteps if that is slow to find out."""
     sample.instance.allow(None, _ANSWERS)
     try:
-        return sample.always(term)
+        return sample.holds_always(term)
     finally:
         sample.instance.allow(None)
 
 
-def _defined_predicates(problem: Problem) -> list[Symbol]:
+def _list_defined_predicates(problem: Problem) -> list[Symbol]:
     """The state-level definitions without parameters that a proof can mention."""
     system, original = problem.system, problem.additions.module
     # The module that adds the hints defines a name for each, but no proof extends that module.
@@ -99,7 +99,7 @@ def _defined_predicates(problem: Problem) -> list[Symbol]:
     return [s for s in system.own if not s.arity and s.level is Level.STATE and s.scope != temporary]
 
 
-def _predicates(problem: Problem) -> Iterator[Term]:
+def _list_predicates(problem: Problem) -> Iterator[Term]:
     system = problem.system
     types = problem.typing.types.items()
     known: set[Term] = {builtin("\\in", ref(v), t) for v, t in types}
@@ -111,7 +111,7 @@ def _predicates(problem: Problem) -> Iterator[Term]:
         """Whether the term uses a recursive operator. Its recursion need not end in an unreachable state."""
         return any(s in system.own and system.own[s].recursive for s in symbols_in(term, system.definitions))
 
-    for term in (*given, *map(ref, _defined_predicates(problem))):
+    for term in (*given, *map(ref, _list_defined_predicates(problem))):
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
             in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
@@ -126,7 +126,7 @@ def _is_formula(term: Term) -> bool:
     return is_builtin_of(term, _FORMULAS)
 
 
-def definition_of(lemma: Lemma) -> Symbol | None:
+def find_definition(lemma: Lemma) -> Symbol | None:
     """Return the defined symbol if the lemma is just that definition; else None."""
     if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
         return None

@@ -25,8 +25,8 @@ from tlaverify.search.infer.mining.literals import (
     MinedComparison,
     Row,
     Scope,
-    column_of,
-    rows_of,
+    compute_column,
+    list_rows,
     sample_rows,
 )
 from tlaverify.search.infer.mining.paths import close
@@ -91,12 +91,14 @@ class _Table:
         rows = sample_rows(scope, evidence, _ROWS)
         self._size = len(rows)
         # Most helpers have no value for most arguments, which a few rows show.
-        terms = (term for term in vocabulary.terms(scope) if column_of(term, scope, rows[:_FIRST_ROWS]))
-        columns = {term: column_of(term, scope, rows) for term in terms}
-        comparisons = list(vocabulary.comparisons(columns, scope))
+        terms = (
+            term for term in vocabulary.list_terms(scope) if compute_column(term, scope, rows[:_FIRST_ROWS])
+        )
+        columns = {term: compute_column(term, scope, rows) for term in terms}
+        comparisons = list(vocabulary.list_comparisons(columns, scope))
         self._bits = dict(zip(comparisons, self._evaluate(comparisons, rows, columns), strict=True))
         definitions = evidence[0].instance.system.definitions
-        self._reads = {c: {*variables_in(c.formula(True), definitions)} for c in comparisons}
+        self._reads = {c: {*variables_in(c.build_formula(True), definitions)} for c in comparisons}
 
     def _evaluate(
         self, comparisons: Sequence[MinedComparison], rows: Sequence[Row], columns: dict[Term, Column]
@@ -105,12 +107,12 @@ class _Table:
         for comparison in comparisons:
             for term in (comparison.left, comparison.right):
                 if term not in columns:
-                    columns[term] = column_of(term, self.scope, rows)
-            yield comparison.bits(columns[comparison.left], columns[comparison.right])
+                    columns[term] = compute_column(term, self.scope, rows)
+            yield comparison.compute_bits(columns[comparison.left], columns[comparison.right])
 
     def add(self, walks: Walks, state: State) -> None:
         """Add all rows of a reachable state."""
-        rows, comparisons = rows_of(walks, state, self.scope), list(self._bits)
+        rows, comparisons = list_rows(walks, state, self.scope), list(self._bits)
         for comparison, (true, false) in zip(comparisons, self._evaluate(comparisons, rows, {}), strict=True):
             old_true, old_false = self._bits[comparison]
             self._bits[comparison] = old_true | true << self._size, old_false | false << self._size
@@ -118,7 +120,7 @@ class _Table:
 
     def search(self, states: Sequence[tuple[Walks, State]], variables: set[Symbol]) -> _Search:
         """Prepare the search for clauses about these variables that exclude the states."""
-        groups = [rows_of(walks, state, self.scope) for walks, state in states]
+        groups = [list_rows(walks, state, self.scope) for walks, state in states]
         ends = list(accumulate(map(len, groups)))
         masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
         comparisons = [c for c, reads in self._reads.items() if reads <= variables]
@@ -156,7 +158,7 @@ class _Search:
     def _count(self, rows: int) -> int:
         return sum(1 for mask in self._masks if rows & mask)
 
-    def cubes(self, size: int) -> list[_Cube]:
+    def list_cubes(self, size: int) -> list[_Cube]:
         """The minimal cubes of this size that use all variables of the scope."""
         if size not in self._cubes:
             self._cubes[size] = list(self._find_cubes(size))
@@ -168,9 +170,9 @@ class _Search:
         for literals in self._extend((), -1, -1, usable, size):
             if any(x.comparison.mixed for x in literals) and sum(x not in self._labels for x in literals) > 1:
                 continue
-            if not self._uses_scope(literals) or any(map(_never_holds, _smaller(literals))):
+            if not self._uses_scope(literals) or any(map(_is_impossible, _drop_one_literal(literals))):
                 continue
-            literals = self._with_more_labels(literals)
+            literals = self._widen_labels(literals)
             excluded = self._count(reduce(and_, (x.true for x in literals)))
             if excluded >= self._least:
                 yield _Cube(self._table, literals, excluded)
@@ -201,13 +203,13 @@ class _Search:
             used |= bound.domain.free if bound.domain is not None else set()
         return True
 
-    def _with_more_labels(self, literals: tuple[_Literal, ...]) -> tuple[_Literal, ...]:
+    def _widen_labels(self, literals: tuple[_Literal, ...]) -> tuple[_Literal, ...]:
         r"""Widen each literal ``pc[p] = "a"`` to ``pc[p] \in {"a", "b"}``, as far as the cube never holds."""
         for place, literal in enumerate(literals):
             if literal not in self._labels or len(literals) == 1:
                 continue
             others, term = literals[:place] + literals[place + 1 :], literal.comparison.left
-            labels = [x for x in self._labels if x.comparison.left == term and _never_holds((*others, x))]
+            labels = [x for x in self._labels if x.comparison.left == term and _is_impossible((*others, x))]
             if len(labels) > 1:
                 comparison = MinedComparison(
                     "\\in", term, builtin("{}", *(x.comparison.right for x in labels))
@@ -221,24 +223,24 @@ class _Search:
         return literals
 
 
-def _never_holds(literals: Sequence[_Literal]) -> bool:
+def _is_impossible(literals: Sequence[_Literal]) -> bool:
     return bool(literals) and not reduce(and_, (x.possible for x in literals))
 
 
-def _smaller(literals: tuple[_Literal, ...]) -> Iterator[tuple[_Literal, ...]]:
+def _drop_one_literal(literals: tuple[_Literal, ...]) -> Iterator[tuple[_Literal, ...]]:
     return (literals[:place] + literals[place + 1 :] for place in range(len(literals)))
 
 
-def _clause(cube: _Cube) -> Term:
+def _state_clause(cube: _Cube) -> Term:
     r"""``A /\ B => C``.  A literal that may lack a value comes after the others, which guard it."""
 
-    def order(literal: _Literal) -> tuple[bool, bool, bool]:
+    def rank(literal: _Literal) -> tuple[bool, bool, bool]:
         relation = literal.comparison.relation
         return literal.partial, relation == "<=", not literal.positive
 
-    *given, last = sorted(cube.literals, key=order)
-    shown = last.comparison.formula(not last.positive)
-    premises = [literal.comparison.formula(literal.positive) for literal in given]
+    *given, last = sorted(cube.literals, key=rank)
+    shown = last.comparison.build_formula(not last.positive)
+    premises = [literal.comparison.build_formula(literal.positive) for literal in given]
     return close(cube.table.scope, builtin("=>", conjunction(premises), shown) if premises else shown)
 
 
@@ -255,15 +257,15 @@ class ClauseMiner:
         """Clauses about these variables that exclude as many of the states as possible, the best first."""
         searches: dict[Scope, _Search] = {}
         found: dict[Term, int] = {}
-        levels = self._levels(variables)
+        levels = self._list_levels(variables)
         for size, scopes in levels:
             if size > 2 and max(found.values(), default=0) >= _ENOUGH_IF_SHORT * len(states):
                 break
             for scope in scopes:
                 if scope not in searches:
-                    searches[scope] = self._table(scope).search(states, variables)
+                    searches[scope] = self._get_table(scope).search(states, variables)
             for _ in range(_MAX_REFUTED):
-                cubes = [cube for scope in scopes for cube in searches[scope].cubes(size)]
+                cubes = [cube for scope in scopes for cube in searches[scope].list_cubes(size)]
                 cubes.sort(key=lambda cube: (-cube.excluded, cube.variables, len(cube.table.scope)))
                 refuted = self._confirm(cubes, banned, found)
                 if not refuted:
@@ -276,7 +278,7 @@ class ClauseMiner:
         definitions = self._evidence[0].instance.system.definitions
         return sorted(found, key=lambda clause: (-found[clause], len(variables_in(clause, definitions))))
 
-    def _levels(self, variables: set[Symbol]) -> list[tuple[int, list[Scope]]]:
+    def _list_levels(self, variables: set[Symbol]) -> list[tuple[int, list[Scope]]]:
         """Pairs of a number of literals and of scopes, in the order in which they are searched.
 
         Most lemmas are short, and have the scope of a single path.  The tables of the others take seconds.
@@ -300,10 +302,12 @@ class ClauseMiner:
         Returns the tables that got new rows.
         """
         refuted: dict[_Table, None] = {}
-        clauses = ((cube, clause) for cube in cubes if (clause := _clause(cube)) not in banned)
+        clauses = ((cube, clause) for cube in cubes if (clause := _state_clause(cube)) not in banned)
         for cube, clause in islice(clauses, _MAX_RESULTS):
             against = (
-                (w, s) for w in (*self._evidence, *self._tests) if (s := w.counterexample(clause)) is not None
+                (w, s)
+                for w in (*self._evidence, *self._tests)
+                if (s := w.find_counterexample(clause)) is not None
             )
             if (row := next(against, None)) is None:
                 found.setdefault(clause, cube.excluded)
@@ -312,7 +316,7 @@ class ClauseMiner:
                 refuted[cube.table] = None
         return list(refuted)
 
-    def _table(self, scope: Scope) -> _Table:
+    def _get_table(self, scope: Scope) -> _Table:
         if scope not in self._tables:
             self._tables[scope] = _Table(scope, self._vocabulary, self._evidence)
         return self._tables[scope]

@@ -10,8 +10,8 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Binder, Str, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.values import Boolean, Model, Value
-from tlaverify.search.infer.grammar.equations import cardinality_of, is_known_finite
-from tlaverify.search.infer.mining.literals import Column, Scope, column_of, sample_rows
+from tlaverify.search.infer.grammar.equations import find_cardinality, is_known_finite
+from tlaverify.search.infer.mining.literals import Column, Scope, compute_column, sample_rows
 from tlaverify.search.infer.mining.paths import Path
 from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.problem.sites import Site
@@ -38,7 +38,7 @@ class TermColumns:
         self.system: Final = evidence[0].instance.system
         # A lemma can mention Cardinality only if the module, or an added assumption, brings it into scope.
         has_sizes = self.system.module.scope.lookup("Cardinality") is not None
-        self._cardinality: Final = cardinality_of(self.system) if has_sizes else None
+        self._cardinality: Final = find_cardinality(self.system) if has_sizes else None
         self._rows: Final = sample_rows(scope, evidence, _ROWS)
         self.every: Final = (1 << len(self._rows)) - 1
         self._columns: Final[dict[Term, Column]] = {}
@@ -68,7 +68,7 @@ class TermColumns:
 
     def __getitem__(self, term: Term) -> Column:
         if term not in self._columns:
-            self._columns[term] = column_of(term, self.scope, self._rows)
+            self._columns[term] = compute_column(term, self.scope, self._rows)
         return self._columns[term]
 
     def select(self, kind: type) -> list[Term]:

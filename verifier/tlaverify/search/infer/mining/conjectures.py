@@ -41,7 +41,7 @@ from tlaverify.search.infer.mining.columns import TermColumns
 from tlaverify.search.infer.mining.literals import MinedComparison
 from tlaverify.search.infer.mining.paths import Path, Paths, close
 from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.mining.written_terms import written_terms
+from tlaverify.search.infer.mining.written_terms import list_written_terms
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.sites import Site
 
@@ -67,13 +67,15 @@ class Conjectures:
 
     def __init__(self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term]) -> None:
         self._evidence, self._goals, self._system = evidence, goals, evidence[0].instance.system
-        self._paths = [path for root in paths.roots.values() for path in root.descendants()]
+        self._paths = [path for root in paths.roots.values() for path in root.list_descendants()]
         predicates = [ref(s) for s in self._system.own if not s.arity and s.level is Level.STATE]
         sites = [site for site, _ in find_folds([*goals, self._system.next, *predicates], self._system)]
         if sites:  # a sum often equals a product
             sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), self._system))
         units = TermUnits(self._system, goals)
-        shifted = [term for term in written_terms(self._system, goals, paths, units) if is_builtin(term, "+")]
+        shifted = [
+            term for term in list_written_terms(self._system, goals, paths, units) if is_builtin(term, "+")
+        ]
         self.shifted: Final = shifted
         """The numbers of the state, each plus a constant such as a timeout."""
         scopes = dict.fromkeys(path.scope for path in self._paths if len(path.scope) <= _MAX_VARIABLES)
@@ -108,7 +110,9 @@ class Conjectures:
             labels = [label]
             for other in next((own for own in map(_list_labels, self._paths) if label in own), []):
                 wider = _replace_label([*labels, other], goal)
-                if other != label and all(walks.counterexample(wider) is None for walks in self._evidence):
+                if other != label and all(
+                    walks.find_counterexample(wider) is None for walks in self._evidence
+                ):
                     labels.append(other)
             if len(labels) > 1:
                 yield _replace_label(labels, goal)
@@ -239,14 +243,14 @@ class _ScopeConjectures:
 
     def _compare(self, relation: str, left: Term, right: Term) -> tuple[int, int]:
         charge(Operation.LEARNER_NODE)
-        return MinedComparison(relation, left, right).bits(self._table[left], self._table[right])
+        return MinedComparison(relation, left, right).compute_bits(self._table[left], self._table[right])
 
     def _are_related(self, left: Term, right: Term) -> bool:
         """Whether the specification may compare the numbers.  Others are ordered only by chance."""
         table = self._table
         if table.is_constant(left) and table.is_constant(right):
             return False
-        one, other = (self._units.unit(side, table.scope) for side in (left, right))
+        one, other = (self._units.infer_unit(side, table.scope) for side in (left, right))
         return one is None or other is None or one.representative is other.representative
 
     def _list_equalities(self) -> Iterator[_Atom]:
@@ -316,7 +320,7 @@ class _ScopeConjectures:
     def _list_prefixes(self) -> Iterator[Term]:
         for short, long in permutations(self._table.sequences[:_MAX_OPERANDS], 2):
             if (self._table[short].keys() & self._table[long].keys()) - {()}:
-                index = self._paths.variable("n", builtin("..", Num(1), builtin("Len", short)))
+                index = self._paths.make_variable("n", builtin("..", Num(1), builtin("Len", short)))
                 same = builtin("=", *(builtin("APPLY", side, ref(index.symbol)) for side in (short, long)))
                 yield conjunction(
                     [builtin("<=", builtin("Len", short), builtin("Len", long)), forall([index], same)]
@@ -341,7 +345,7 @@ class _ScopeConjectures:
         if not table.scope or (domain := table.scope[-1].domain) is None:
             return
         one = table.scope[-1].symbol
-        other = self._paths.variable(f"{one.name}2", domain)
+        other = self._paths.make_variable(f"{one.name}2", domain)
         rename = partial(substitute, values={one: ref(other.symbol)})
         for path in table.paths:
             key = path.term

@@ -13,7 +13,7 @@ _MAX_SUMS: Final = 15
 """All pairs of six counters.  Each sum is compared with every other number."""
 
 
-def _counters(paths: Paths) -> Iterator[Term]:
+def _list_counters(paths: Paths) -> Iterator[Term]:
     """The variables that are numbers, and the lengths of those that are sequences."""
     for path in paths.roots.values():
         if all(isinstance(value, int) for _, value in path.values):
@@ -22,6 +22,6 @@ def _counters(paths: Paths) -> Iterator[Term]:
             yield builtin("Len", path.term)
 
 
-def sums_of_counters(paths: Paths) -> list[Term]:
+def sum_counters(paths: Paths) -> list[Term]:
     """``a + b`` for pairs of counters, for lemmas such as ``busy + Len(idle) <= Capacity``."""
-    return [builtin("+", *pair) for pair in islice(combinations(_counters(paths), 2), _MAX_SUMS)]
+    return [builtin("+", *pair) for pair in islice(combinations(_list_counters(paths), 2), _MAX_SUMS)]

@@ -34,7 +34,7 @@ from tlaverify.models.states.explore import State
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.mining.written_terms import written_terms
+from tlaverify.search.infer.mining.written_terms import list_written_terms
 
 Scope: TypeAlias = tuple[Bound, ...]
 Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
@@ -63,33 +63,33 @@ class MinedComparison:
     right: Term
     mixed: bool = False
 
-    def formula(self, positive: bool) -> Term:
+    def build_formula(self, positive: bool) -> Term:
         if self.relation == "<=" and not positive:
             return builtin("<", self.right, self.left)
         is_flag = self.right == builtin("TRUE")
         formula = self.left if is_flag else builtin(self.relation, self.left, self.right)
         return formula if positive else builtin("~", formula)
 
-    def bits(self, left: Column, right: Column) -> tuple[int, int]:
+    def compute_bits(self, left: Column, right: Column) -> tuple[int, int]:
         """The rows in which the comparison is true, and those in which it is false."""
         true = 0
         if self.relation == "=":
             for value in left.keys() & right.keys():
                 true |= left[value] & right[value]
-            return true, _rows_of(left, object) & _rows_of(right, object) & ~true
+            return true, _list_rows(left, object) & _list_rows(right, object) & ~true
         if self.relation == "<=":
             below = 0
             for number in sorted(n for n in {*left, *right} if isinstance(n, int)):
                 below |= left.get(number, 0)
                 true |= below & right.get(number, 0)
-            return true, _rows_of(left, int) & _rows_of(right, int) & ~true
+            return true, _list_rows(left, int) & _list_rows(right, int) & ~true
         for whole, rows in right.items():
             for element in whole if isinstance(whole, frozenset) else ():
                 true |= rows & left.get(element, 0)
-        return true, _rows_of(left, object) & _rows_of(right, frozenset) & ~true
+        return true, _list_rows(left, object) & _list_rows(right, frozenset) & ~true
 
 
-def _rows_of(column: Column, kind: type) -> int:
+def _list_rows(column: Column, kind: type) -> int:
     return sum(rows for value, rows in column.items() if isinstance(value, kind))
 
 
@@ -108,7 +108,7 @@ class LiteralSet:
         self._sets: list[Term] = []
         self._copies: dict[Symbol, Bound] = {}
         own: dict[Scope, None] = {(): None}
-        for path in (p for root in paths.roots.values() for p in root.descendants()):
+        for path in (p for root in paths.roots.values() for p in root.list_descendants()):
             own[path.scope] = None
             self._terms[path.term] = None
             if all(isinstance(value, frozenset) for _, value in path.values):
@@ -120,7 +120,7 @@ class LiteralSet:
         numbers = (c for c, value in evidence[0].instance.constants.items() if isinstance(value, int))
         self._terms.update(dict.fromkeys((*map(ref, numbers), Num(0))))
         self._units = TermUnits(self._system, goals)
-        self._terms.update(dict.fromkeys(written_terms(self._system, goals, paths, self._units)))
+        self._terms.update(dict.fromkeys(list_written_terms(self._system, goals, paths, self._units)))
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._double_variable(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
@@ -151,10 +151,10 @@ class LiteralSet:
         """The scope with a second copy of one variable, for lemmas about pairs of elements."""
         assert bound.domain is not None
         if bound.symbol not in self._copies:
-            self._copies[bound.symbol] = self._paths.variable(f"{bound.symbol.name}2", bound.domain)
+            self._copies[bound.symbol] = self._paths.make_variable(f"{bound.symbol.name}2", bound.domain)
         return (*scope, self._copies[bound.symbol])
 
-    def terms(self, scope: Scope) -> list[Term]:
+    def list_terms(self, scope: Scope) -> list[Term]:
         """The paths of the scope, its variables, and the module's helper operators applied to these."""
         symbols = {bound.symbol for bound in scope}
         found = [*(ref(bound.symbol) for bound in scope), *(t for t in self._terms if t.free <= symbols)]
@@ -177,13 +177,13 @@ class LiteralSet:
         body = self._system.own[helper].body
         return is_formula(body) or not any(is_builtin(part, "SUBSET") for part in subterms(body))
 
-    def comparisons(self, columns: dict[Term, Column], scope: Scope) -> Iterator[MinedComparison]:
+    def list_comparisons(self, columns: dict[Term, Column], scope: Scope) -> Iterator[MinedComparison]:
         """The comparisons between terms that have similar values."""
         values = {term: set(column) for term, column in columns.items()}
         fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
-        units = {term: unit for term in numbers if (unit := self._units.unit(term, scope))}
+        units = {term: unit for term in numbers if (unit := self._units.infer_unit(term, scope))}
 
         def compare(relation: str, left: Term, right: Term) -> Iterator[MinedComparison]:
             mixed = (
@@ -206,7 +206,7 @@ class LiteralSet:
         for term, own in values.items():
             if own and all(isinstance(value, Boolean) for value in own):
                 yield MinedComparison("=", term, builtin("TRUE"))
-            yield from (MinedComparison("=", term, name) for name in self._names_of(term, own))
+            yield from (MinedComparison("=", term, name) for name in self._list_names(term, own))
         for left, right in combinations(values, 2):
             shared = values[left] & values[right]
             # Sets are compared through their elements.  Labels and empty values are equal by chance.
@@ -218,7 +218,7 @@ class LiteralSet:
             if left not in self._sums and not values[left].isdisjoint(members[right]):
                 yield MinedComparison("\\in", left, right)
 
-    def _names_of(self, term: Term, values: set[Value]) -> Iterator[Term]:
+    def _list_names(self, term: Term, values: set[Value]) -> Iterator[Term]:
         """The constants that the term may equal: labels, None, and the empty set."""
         named = [name for name, own in self._names if not values.isdisjoint(own)]
         yield from named
@@ -229,12 +229,12 @@ class LiteralSet:
             yield builtin("{}")
 
 
-def rows_of(walks: Walks, state: State, scope: Scope) -> list[Row]:
+def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:
     """All values of the scope's variables in one state."""
     rows: list[tuple[Value, ...]] = [()]
     for number, bound in enumerate(scope):
         assert bound.domain is not None
-        elements = walks.members(bound.domain, tuple(b.symbol for b in scope[:number]))
+        elements = walks.compile_members(bound.domain, tuple(b.symbol for b in scope[:number]))
         rows = [(*row, element) for row in rows for element in elements(state, *row)]
     charge(Operation.LEARNER_NODE, 1 + len(rows) // 20)
     return [(walks, state, row) for row in rows]
@@ -246,18 +246,20 @@ def sample_rows(scope: Scope, evidence: Sequence[Walks], count: int) -> list[Row
     states = [(walks, state) for walks in evidence for state in walks.states]
     chance.shuffle(states)
     for walks, state in states[:count]:
-        own = rows_of(walks, state, scope)
+        own = list_rows(walks, state, scope)
         rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
         if len(rows) >= count:
             break
     return rows
 
 
-def column_of(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
+def compute_column(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
     """Evaluate a term in the rows.  Rows in which it has no value are in no entry."""
     places = [i for i, bound in enumerate(scope) if bound.symbol in term.free]
     parameters = tuple(scope[i].symbol for i in places)
-    evaluators = {walks: walks.evaluator(term, parameters) for walks in dict.fromkeys(row[0] for row in rows)}
+    evaluators = {
+        walks: walks.compile_term(term, parameters) for walks in dict.fromkeys(row[0] for row in rows)
+    }
     column: Column = {}
     for number, (walks, state, values) in enumerate(rows):
         value = evaluators[walks](state, *[values[i] for i in places])

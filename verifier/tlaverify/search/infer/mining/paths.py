@@ -27,8 +27,8 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
 from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.premises.types_from_states import ConstantSets, Seen, type_of
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.premises.types_from_states import ConstantSets, Seen, infer_type
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.types import widen
 
 _MAX_DEPTH: Final = 5
@@ -64,14 +64,14 @@ class Path:
         conditions = (*self.guards, *guards)
         return close(self.scope, builtin("=>", conjunction(conditions), formula) if conditions else formula)
 
-    def type_facts(self) -> list[Term]:
+    def list_type_facts(self) -> list[Term]:
         r"""``term \in T`` for ever larger types T."""
         return [self.quantify(builtin("\\in", self.term, type_)) for type_ in self.types]
 
-    def descendants(self) -> Iterator[Path]:
+    def list_descendants(self) -> Iterator[Path]:
         yield self
         for part in self.parts:
-            yield from part.descendants()
+            yield from part.list_descendants()
 
 
 def close(scope: Sequence[Bound], formula: Term) -> Term:
@@ -95,23 +95,23 @@ class Paths:
         self.roots: Final[dict[Symbol, Path]] = {}
         for place, variable in enumerate(system.variables):
             values = ((n, state[place]) for n, walks in enumerate(evidence) for state in walks.states)
-            self.roots[variable] = self._path(ref(variable), (), (), values, 0)
+            self.roots[variable] = self._build_path(ref(variable), (), (), values, 0)
 
-    def key(self, sort: Term, scope: Sequence[Bound] = ()) -> Bound:
+    def choose_key(self, sort: Term, scope: Sequence[Bound] = ()) -> Bound:
         """The first variable over a constant set that is not in the scope."""
         number = sum(bound.domain == sort for bound in scope)
         if (sort, number) not in self._keys:
             word = sort.op.name.lower() if isinstance(sort, Apply) and sort.op.name[0].isalpha() else "k"
             self._names.update(bound.symbol.name for bound in self._keys.values())
             name = next((word[:n] for n in (1, 2, 3) if word[:n] not in self._names), word[0])
-            self._keys[sort, number] = self.variable(name, sort)
+            self._keys[sort, number] = self.make_variable(name, sort)
         return self._keys[sort, number]
 
-    def variable(self, name: str, domain: Term) -> Bound:
+    def make_variable(self, name: str, domain: Term) -> Bound:
         """A new bound variable whose name hides none of the module's."""
-        return Bound(fresh(unused_name(name, self._names)), domain)
+        return Bound(fresh(pick_unused_name(name, self._names)), domain)
 
-    def _path(
+    def _build_path(
         self,
         term: Term,
         scope: tuple[Bound, ...],
@@ -123,7 +123,7 @@ class Paths:
         path = Path(term, scope, guards, distinct[:: len(distinct) // _MAX_VALUES + 1])
         if depth > _MAX_DEPTH or not distinct:
             return path
-        type_ = type_of(distinct, self.sets)
+        type_ = infer_type(distinct, self.sets)
         # Solvers seldom prove a type of partial functions, which is a UNION of function sets.
         if type_ is not None and not any(is_builtin(t, "UNION") for t in subterms(type_)):
             wider = widen(type_, self._system.definitions, to_int=True)
@@ -131,21 +131,25 @@ class Paths:
         tables = [(n, pairs(value)) for n, value in distinct if isinstance(value, FiniteFunction)]
         sets = [(n, value) for n, value in distinct if isinstance(value, frozenset)]
         others = [(n, value) for n, value in distinct if not isinstance(value, FiniteFunction | frozenset)]
-        if (tables and sets) or not (tables or sets) or (absent := self._absent(term, others)) is None:
+        if (
+            (tables and sets)
+            or not (tables or sets)
+            or (absent := self._exclude_absent(term, others)) is None
+        ):
             return path
         inner = Path(term, scope, (*guards, *absent), [])
         if sets:
-            element = self.variable("e", term)
+            element = self.make_variable("e", term)
             elements = ((n, e) for n, whole in sets for e in ORDER.sorted(whole))
             path.parts = [
-                self._path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
+                self._build_path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
             ]
         else:
-            shape, path.parts = self._function_parts(inner, tables, depth + 1)
+            shape, path.parts = self._split_function(inner, tables, depth + 1)
             path.shape = None if shape is None else inner.quantify(shape)
         return path
 
-    def _absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
+    def _exclude_absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
         """``term # None`` for each value that stands for "no value"; None if one has no name."""
         guards: dict[Term, None] = {}
         for number, value in others:
@@ -156,30 +160,30 @@ class Paths:
             guards[builtin("~", builtin("=", term, name))] = None
         return list(guards)
 
-    def _function_parts(
+    def _split_function(
         self, path: Path, tables: Sequence[tuple[int, Mapping[Value, Value]]], depth: int
     ) -> tuple[Term | None, list[Path]]:
         """The shape and the parts of a function, a record, a tuple, a sequence or a partial function."""
         term, domain = path.term, builtin("DOMAIN", path.term)
 
-        def at(argument: Term, values: Iterable[Seen], *bounds: Bound) -> Path:
-            return self._path(
+        def descend(argument: Term, values: Iterable[Seen], *bounds: Bound) -> Path:
+            return self._build_path(
                 builtin("APPLY", term, argument), (*path.scope, *bounds), path.guards, values, depth
             )
 
         def apply_to(key: str | int, *guards: Term) -> Path:
             argument = Str(key) if isinstance(key, str) else Num(key)
             values = ((n, table[key]) for n, table in tables if key in table)
-            return self._path(
+            return self._build_path(
                 builtin("APPLY", term, argument), path.scope, (*path.guards, *guards), values, depth
             )
 
         values = [(n, value) for n, table in tables for value in table.values()]
         domains = dict.fromkeys((n, frozenset(table)) for n, table in tables)
         same = len({keys for _, keys in domains}) == 1
-        if (sort := self.sets.equal(domains)) is not None and values:
-            key = self.key(sort, path.scope)
-            return builtin("=", domain, sort), [at(ref(key.symbol), values, key)]
+        if (sort := self.sets.find_equal(domains)) is not None and values:
+            key = self.choose_key(sort, path.scope)
+            return builtin("=", domain, sort), [descend(ref(key.symbol), values, key)]
         if all(table and all(isinstance(k, str) for k in table) for _, table in tables):
             fields = sorted({str(name) for _, table in tables for name in table})
             if same:
@@ -189,10 +193,12 @@ class Paths:
             if same and 2 <= (length := len(tables[0][1])) <= _MAX_TUPLE:
                 indices = builtin("..", Num(1), Num(length))
                 return builtin("=", domain, indices), [apply_to(i + 1) for i in range(length)]
-            index = self.variable("i", domain)
+            index = self.make_variable("i", domain)
             elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
-            return builtin("\\in", term, builtin("Seq", elements)), [at(ref(index.symbol), values, index)]
-        key = self.variable("k", domain)
+            return builtin("\\in", term, builtin("Seq", elements)), [
+                descend(ref(index.symbol), values, index)
+            ]
+        key = self.make_variable("k", domain)
         keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
-        own = self._path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
-        return None, [own, at(ref(key.symbol), values, key)]
+        own = self._build_path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
+        return None, [own, descend(ref(key.symbol), values, key)]

@@ -10,15 +10,15 @@ from typing import Final
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge, checkpoint
 from tlaverify.kernel.term import Symbol, Term
-from tlaverify.search.engine.turns import seconds_spent
+from tlaverify.search.engine.turns import get_seconds_spent
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
-from tlaverify.search.infer.mining.counters import sums_of_counters
+from tlaverify.search.infer.mining.counters import sum_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.splicing import Spliced, Splicer
 from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 
 TRIES: Final = 600
 """The states that are spliced for each new conjunct.
@@ -72,14 +72,14 @@ class Mine:
 
     def is_true(self, formula: Term) -> bool:
         """Whether the formula is true in all known reachable states."""
-        return all(walks.counterexample(formula) is None for walks in self.evidence)
+        return all(walks.find_counterexample(formula) is None for walks in self.evidence)
 
     @cached_property
     def written(self) -> list[Term]:
         return [
             f
             for f in self._written
-            if self.is_true(f) and all(w.counterexample(f) is None for w in self._larger)
+            if self.is_true(f) and all(w.find_counterexample(f) is None for w in self._larger)
         ]
 
     @cached_property
@@ -94,20 +94,24 @@ class Mine:
         few = _spread([spliced for spliced in states if spliced.walks is states[0].walks])
         counts: dict[Term, int] = {}
         for formula, read in self.conjectures.variables.items():
-            if read <= variables and formula not in banned and self.splicer.satisfying([formula], few) != few:
-                counts[formula] = len(states) - len(self.splicer.satisfying([formula], states))
+            if (
+                read <= variables
+                and formula not in banned
+                and self.splicer.select_satisfying([formula], few) != few
+            ):
+                counts[formula] = len(states) - len(self.splicer.select_satisfying([formula], states))
         charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
         ranked = sorted(counts, key=lambda formula: -counts[formula])
         tests = (*self.evidence, *self._larger[:2])
         return list(
-            islice((f for f in ranked if all(w.counterexample(f) is None for w in tests)), _MAX_TRIALS)
+            islice((f for f in ranked if all(w.find_counterexample(f) is None for w in tests)), _MAX_TRIALS)
         )
 
     @cached_property
     def clauses(self) -> ClauseMiner:
-        vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sums_of_counters(self.paths))
+        vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sum_counters(self.paths))
         # In the largest instance, a quantifier over pairs takes too long.
-        tests = [*(walks.further() for walks in self.evidence), *self._larger[:2]]
+        tests = [*(walks.walk_further() for walks in self.evidence), *self._larger[:2]]
         return ClauseMiner(vocabulary, self.evidence, tests)
 
 
@@ -154,19 +158,19 @@ class FactSelection:
         """The lemmas on which the goal depends, the nearest first."""
         found = [self._goal]
         for target in found:  # grows during the iteration
-            needed = [*self.support.get(target, ()), *self._types_for(target)]
+            needed = [*self.support.get(target, ()), *self._list_types(target)]
             found += (x for x in dict.fromkeys(needed) if x not in found and x not in self.banned)
         return found[1:]
 
-    def _types_for(self, target: Term) -> Iterator[Term]:
+    def _list_types(self, target: Term) -> Iterator[Term]:
         system = self._mine.system
-        needed = dependencies_of(system).closure(variables_in(target, system.definitions))
+        needed = get_dependencies(system).reach(variables_in(target, system.definitions))
         for variable, types in self._types.items():
             if variable in needed:
                 allowed = [type_ for type_ in types if type_ not in self.banned]
                 yield from sorted(allowed, key=lambda type_: type_ not in self.proved)[:1]
 
-    def unused_proved(self, target: Term) -> list[Term]:
+    def list_unused_proved(self, target: Term) -> list[Term]:
         """The proved formulas that the invariant lacks, and that share a variable with the target."""
         definitions, lemmas = self._mine.system.definitions, self.lemmas
         own = set(variables_in(target, definitions))
@@ -184,16 +188,16 @@ class FactSelection:
 
     def is_inductive(self) -> bool:
         """Whether splicing finds no counterexample to the present invariant."""
-        return next(self._failures(), None) is None
+        return next(self._list_failures(), None) is None
 
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
-        deadline = seconds_spent() + self.seconds
+        deadline = get_seconds_spent() + self.seconds
         self.is_late = False
-        while (failure := next(self._failures(), None)) is not None:
+        while (failure := next(self._list_failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
-            if seconds_spent() > deadline:
+            if get_seconds_spent() > deadline:
                 self.is_late = True
                 return False
             if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
@@ -235,22 +239,22 @@ class FactSelection:
     ) -> bool:
         """Like ``strengthen``, with the counterexample that ``solve`` finds for the invariant."""
         splicer, found = self._mine.splicer, solve(self._invariant)
-        states = [] if found is None else splicer.satisfying(self._invariant, [found])
-        confirmed = splicer.counterexamples(target, states, action)
+        states = [] if found is None else splicer.select_satisfying(self._invariant, [found])
+        confirmed = splicer.find_counterexamples(target, states, action)
         return bool(confirmed) and self._exclude(target, action, confirmed)
 
     def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
-        for number in splicer.actions_on(target) if action is None else [action]:
+        for number in splicer.list_actions_on(target) if action is None else [action]:
             splicer.splice(
                 self._invariant,
-                splicer.causes(target, [number]),
+                splicer.find_causes(target, [number]),
                 (5 if self.with_clauses else 2) * TRIES,
                 repeat=repeat,
             )
-            states = splicer.satisfying(self._invariant)
+            states = splicer.select_satisfying(self._invariant)
             for undefined in (False, True):
-                found = splicer.counterexamples(target, states, number, undefined)
+                found = splicer.find_counterexamples(target, states, number, undefined)
                 if found and self._exclude(target, number, found):
                     self._required.add(self.support[target][-1])
                     return True
@@ -260,23 +264,23 @@ class FactSelection:
         """Whether the lemmas seem to imply the goal in each single state."""
         others, splicer = self._invariant[1:], self._mine.splicer
         splicer.splice(others, set(variables_in(self._goal, self._mine.system.definitions)), TRIES)
-        states = splicer.satisfying(others)
-        return splicer.satisfying([self._goal], states) == states
+        states = splicer.select_satisfying(others)
+        return splicer.select_satisfying([self._goal], states) == states
 
-    def _failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
+    def _list_failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
         """Triples of a conjunct, an action, and the counterexamples to its consecution."""
         splicer, invariant = self._mine.splicer, self._invariant
-        witnesses = splicer.satisfying(invariant, self._witnesses)
-        states = witnesses + splicer.satisfying(invariant)
+        witnesses = splicer.select_satisfying(invariant, self._witnesses)
+        states = witnesses + splicer.select_satisfying(invariant)
         # The newest lemma comes first: if it is hopeless, the search should not build on it.
         for target in (x for x in reversed((self._goal, *self.lemmas)) if x not in self.proved):
-            actions = splicer.actions_on(target)
+            actions = splicer.list_actions_on(target)
             if target not in self._spliced:
                 self._spliced.add(target)
-                splicer.splice(invariant, splicer.causes(target, actions), TRIES)
-                states = witnesses + splicer.satisfying(invariant)
+                splicer.splice(invariant, splicer.find_causes(target, actions), TRIES)
+                states = witnesses + splicer.select_satisfying(invariant)
             for action in actions:
-                if found := splicer.counterexamples(target, states, action):
+                if found := splicer.find_counterexamples(target, states, action):
                     yield target, action, found
 
     def _exclude(self, target: Term, action: int, found: list[Spliced]) -> bool:
@@ -286,34 +290,34 @@ class FactSelection:
         excludes those makes it unnecessary.  So it is gone before the search tries to make it inductive.
         """
         splicer, invariant = self._mine.splicer, self._invariant
-        causes = splicer.causes(target, [action])
+        causes = splicer.find_causes(target, [action])
         chosen: list[Term] = []
         seen: list[Spliced] = []
         while found and len(chosen) < _MAX_TRIALS:
             group = self._vary_counterexamples(target, action, found, [*chosen, *invariant])
             seen += group
-            if (lemma := self._best(group, seen, causes)) is None:
+            if (lemma := self._choose_best(group, seen, causes)) is None:
                 break
             chosen.append(lemma)
             near = splicer.splice([*chosen, *invariant], causes, TRIES, around=seen)
-            found = splicer.counterexamples(
-                target, near + splicer.satisfying(chosen, [*group, *found]), action
+            found = splicer.find_counterexamples(
+                target, near + splicer.select_satisfying(chosen, [*group, *found]), action
             )
         for lemma in list(chosen):
             others = [other for other in chosen if other != lemma]
-            if splicer.satisfying(others, seen) == splicer.satisfying(chosen, seen):
+            if splicer.select_satisfying(others, seen) == splicer.select_satisfying(chosen, seen):
                 chosen = others
         self._witnesses += seen
         self.support.setdefault(target, []).extend(chosen)
         return bool(chosen)
 
-    def _best(self, group: list[Spliced], seen: list[Spliced], causes: set[Symbol]) -> Term | None:
+    def _choose_best(self, group: list[Spliced], seen: list[Spliced], causes: set[Symbol]) -> Term | None:
         """The lemma that excludes most of the group, and then most of all counterexamples seen."""
         mine = self._mine
 
         def count(candidates: Sequence[Term], states: list[Spliced] = group) -> dict[Term, int]:
             allowed = (c for c in candidates if c not in self.banned)
-            return {c: len(states) - len(mine.splicer.satisfying([c], states)) for c in allowed}
+            return {c: len(states) - len(mine.splicer.select_satisfying([c], states)) for c in allowed}
 
         counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
@@ -336,19 +340,19 @@ class FactSelection:
             counts |= count(mine.clauses.find_excluding(states, set(mine.system.variables), self.banned))
         if not any(counts.values()):
             return None
-        best = _leaders(count(_leaders(counts), seen))
-        return self._strongest(next(filter(self._is_inductive, best), best[0]), best)
+        best = _list_leaders(count(_list_leaders(counts), seen))
+        return self._choose_strongest(next(filter(self._is_inductive, best), best[0]), best)
 
-    def _strongest(self, lemma: Term, candidates: Sequence[Term]) -> Term:
+    def _choose_strongest(self, lemma: Term, candidates: Sequence[Term]) -> Term:
         """Of the candidates that imply the lemma in the pool and read no other variable, the strongest."""
         splicer, definitions = self._mine.splicer, self._mine.system.definitions
         if lemma in self.proved or lemma in self._mine.written:
             return lemma
-        own, allowed = {*variables_in(lemma, definitions)}, {*splicer.satisfying([lemma])}
+        own, allowed = {*variables_in(lemma, definitions)}, {*splicer.select_satisfying([lemma])}
         for other in candidates:
             if (
                 own.issuperset(variables_in(other, definitions))
-                and (fewer := {*splicer.satisfying([other])}) < allowed
+                and (fewer := {*splicer.select_satisfying([other])}) < allowed
             ):
                 lemma, allowed = other, fewer
         return lemma
@@ -369,8 +373,8 @@ class FactSelection:
         if lemma in self.proved:
             return True
         splicer = self._mine.splicer
-        states = splicer.satisfying([lemma, *self._invariant])
-        return not any(splicer.counterexamples(lemma, states, n) for n in splicer.actions_on(lemma))
+        states = splicer.select_satisfying([lemma, *self._invariant])
+        return not any(splicer.find_counterexamples(lemma, states, n) for n in splicer.list_actions_on(lemma))
 
     def _prune(self) -> None:
         """Drop the lemmas that later ones have made unnecessary."""
@@ -383,11 +387,11 @@ class FactSelection:
             for own in users:
                 own.remove(lemma)
                 own += (x for x in before.get(lemma, ()) if x not in own)
-            if next(self._failures(), None) is not None:
+            if next(self._list_failures(), None) is not None:
                 self.support.update(before)
 
 
-def _leaders(counts: Mapping[Term, int]) -> list[Term]:
+def _list_leaders(counts: Mapping[Term, int]) -> list[Term]:
     """The candidates that exclude about as many states as the best one."""
     return [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * max(counts.values())]
 

@@ -12,7 +12,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.verification_conditions import consecution
 from tlaverify.search.infer.mining.splicing import Spliced
-from tlaverify.search.infer.mining.walks import FAILURES, Walks, instance_of
+from tlaverify.search.infer.mining.walks import FAILURES, Walks, make_instance
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.solvers.incremental import Open
 
@@ -40,7 +40,7 @@ def solve_counterexample(
     given = {c: value for c, value in found.constants.items() if c in system.constants}
     with suppress(*FAILURES):
         constants = small_instances(system, 2, given)[0].constants
-        walks = Walks(instance_of(problem, constants))
+        walks = Walks(make_instance(problem, constants))
         walks.walk(_STATES)  # splicing needs reachable states with the same constants
         for initial in walks.states[:1]:
             return Spliced(walks, tuple(map(found.state.get, system.variables, initial)))

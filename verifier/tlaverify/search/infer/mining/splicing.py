@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Value, function, pairs
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 
 _SECONDS_PER_TRY: Final = 0.001
 """Splicing ends early if the states are slower than this on average.
@@ -56,21 +56,21 @@ class Splicer:
     def __init__(self, evidence: Sequence[Walks]) -> None:
         self._evidence = evidence
         self._system = evidence[0].instance.system
-        self._dependencies = dependencies_of(self._system)
+        self._dependencies = get_dependencies(self._system)
         self._chance = Random(1)
         self._pool: list[Spliced] = []
         self._numbers: dict[Term, int] = {}
 
-    def actions_on(self, formula: Term) -> list[int]:
+    def list_actions_on(self, formula: Term) -> list[int]:
         """The actions that may change a variable of the formula."""
         own, assigned = set(variables_in(formula, self._system.definitions)), self._dependencies.assigned
         return [n for n, a in enumerate(self._system.actions) if own & assigned[a.closed]]
 
-    def causes(self, formula: Term, actions: Sequence[int]) -> set[Symbol]:
+    def find_causes(self, formula: Term, actions: Sequence[int]) -> set[Symbol]:
         """The variables that decide whether steps of the actions preserve the formula."""
         own = variables_in(formula, self._system.definitions)
         guards = (self._dependencies.guards[self._system.actions[n].closed] for n in actions)
-        return set(own).union(*map(self._dependencies.sources, own), *guards)
+        return set(own).union(*map(self._dependencies.find_sources, own), *guards)
 
     def splice(
         self,
@@ -96,7 +96,7 @@ class Splicer:
                 base = chance.choice(around)
                 walks, state = base.walks, base.state
             elif new and chance.random() < 0.4:  # some counterexamples need several changes, or a few steps
-                walks, state = self._near(chance.choice(new))
+                walks, state = self._pick_neighbour(chance.choice(new))
             else:
                 walks = chance.choice(self._evidence)
                 state = chance.choice(walks.states)
@@ -116,17 +116,17 @@ class Splicer:
         chance, satisfies, walks = self._chance, self._test(invariant), start.walks
         donor, current = chance.choice(walks.states), start
         end = METER.spent + _MAX_CHANGES * _SECONDS_PER_TRY * SECOND
-        causes = self.causes(target, [action])
+        causes = self.find_causes(target, [action])
 
         def move_to(state: State) -> None:
             nonlocal current
             if state != current.state and METER.spent <= end:
                 charge(Operation.LEARNER_NODE, 2)
                 changed = Spliced(walks, state)
-                if satisfies(changed) and self.counterexamples(target, [changed], action):
+                if satisfies(changed) and self.find_counterexamples(target, [changed], action):
                     current = changed
 
-        def differences() -> list[int]:
+        def list_differences() -> list[int]:
             return [place for place, value in enumerate(current.state) if value != donor[place]]
 
         def copy(places: Container[int]) -> None:
@@ -135,16 +135,16 @@ class Splicer:
             )
 
         copy([place for place, variable in enumerate(self._system.variables) if variable not in causes])
-        for place in chance.sample(places := differences(), len(places)):
+        for place in chance.sample(places := list_differences(), len(places)):
             copy([place])
         for _ in range(_MAX_CHANGES):
-            if places := differences():
+            if places := list_differences():
                 move_to(self._mix_states(current.state, donor, places))
         return current
 
-    def _near(self, spliced: Spliced) -> tuple[Walks, State]:
+    def _pick_neighbour(self, spliced: Spliced) -> tuple[Walks, State]:
         """The state itself, or one of its successors."""
-        following = self._successors(spliced, self._chance.randrange(len(self._system.actions)))
+        following = self._list_successors(spliced, self._chance.randrange(len(self._system.actions)))
         return spliced.walks, self._chance.choice(following or [spliced.state])
 
     def _mix_states(self, state: State, donor: State, places: Sequence[int]) -> State:
@@ -186,15 +186,15 @@ class Splicer:
         target = key if isinstance(key, str) else chance.choice(ORDER.sorted(frozenset(own)))
         return function({**own, target: self._mix(own[target], other[key])})
 
-    def _successors(self, spliced: Spliced, action: int) -> list[State] | None:
+    def _list_successors(self, spliced: Spliced, action: int) -> list[State] | None:
         if action not in spliced.successors:
-            found = spliced.walks.successors(spliced.state, action)
+            found = spliced.walks.list_successors(spliced.state, action)
             if found is not None and len(found) > _MAX_SUCCESSORS:
                 found = self._chance.sample(found, _MAX_SUCCESSORS)
             spliced.successors[action] = found
         return spliced.successors[action]
 
-    def counterexamples(
+    def find_counterexamples(
         self, target: Term, states: Sequence[Spliced], action: int, undefined: bool = False
     ) -> list[Spliced]:
         """The states from which a step of the action falsifies the target.
@@ -203,7 +203,7 @@ class Splicer:
         """
         key, found = (self._number(target), action), []
         for spliced in states:
-            following = self._successors(spliced, action)
+            following = self._list_successors(spliced, action)
             if following is not None and key not in spliced.breaks:
                 charge(Operation.LEARNER_NODE, 1 + len(following) // 8)
                 spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
@@ -211,7 +211,9 @@ class Splicer:
                 found.append(spliced)
         return found
 
-    def satisfying(self, invariant: Sequence[Term], states: Sequence[Spliced] | None = None) -> list[Spliced]:
+    def select_satisfying(
+        self, invariant: Sequence[Term], states: Sequence[Spliced] | None = None
+    ) -> list[Spliced]:
         """Those of the states that satisfy the invariant; by default, of the whole pool."""
         states = self._pool if states is None else states
         charge(Operation.LEARNER_NODE, len(states) // 8)

@@ -82,7 +82,7 @@ class Walks:
                 break
             self._walk_from(self._chance.choice(initial), end, depth)
 
-    def further(self) -> Walks:
+    def walk_further(self) -> Walks:
         """Other walks in the same instance, with more states."""
         walks = Walks(self.instance, seed=2)
         with suppress(*FAILURES):
@@ -99,13 +99,13 @@ class Walks:
                 self._known.add(state)
                 self.states.append(state)
             order = sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n]))
-            steps = ([s for s in self.successors(state, n) or () if s != state] for n in order)
+            steps = ([s for s in self.list_successors(state, n) or () if s != state] for n in order)
             following = next(filter(None, steps), None)
             if following is None or is_huge(state) or METER.spent >= end:
                 return
             state = self._chance.choice(following)
 
-    def successors(self, state: State, action: int) -> list[State] | None:
+    def list_successors(self, state: State, action: int) -> list[State] | None:
         """The successors under one action; None if it cannot be evaluated in this state."""
         self.instance.allow(_ITERATIONS, _ANSWERS)
         try:
@@ -118,7 +118,7 @@ class Walks:
         charge(Operation.EVALUATION, 5 * len(found))
         return found
 
-    def evaluator(self, term: Term, parameters: Sequence[Symbol]) -> Callable[..., Value | None]:
+    def compile_term(self, term: Term, parameters: Sequence[Symbol]) -> Callable[..., Value | None]:
         """A function of a state and the parameters.  It returns None if the term has no explicit value."""
         instance = self.instance
         try:
@@ -147,22 +147,22 @@ class Walks:
 
         return evaluate
 
-    def members(self, domain: Term, parameters: tuple[Symbol, ...]) -> Callable[..., Sequence[Value]]:
-        """Like ``evaluator``, for the elements of a set in order.  A set without a value has none."""
+    def compile_members(self, domain: Term, parameters: tuple[Symbol, ...]) -> Callable[..., Sequence[Value]]:
+        """Like ``compile_term``, for the elements of a set in order.  A set without a value has none."""
         if (domain, parameters) not in self._members:
-            evaluate = self.evaluator(domain, parameters)
+            evaluate = self.compile_term(domain, parameters)
 
-            def elements(*arguments: Any) -> Sequence[Value]:
+            def list_elements(*arguments: Any) -> Sequence[Value]:
                 value = evaluate(*arguments)
                 return ORDER.sorted(value) if isinstance(value, frozenset) else ()
 
-            self._members[domain, parameters] = elements
+            self._members[domain, parameters] = list_elements
         return self._members[domain, parameters]
 
     def test(self, formula: Term) -> Callable[[State], bool]:
         """A function that tells whether the formula is true; without a value it is not."""
         if formula not in self._tests:
-            evaluate, read = self.evaluator(formula, ()), self.instance.reads(formula).now
+            evaluate, read = self.compile_term(formula, ()), self.instance.reads(formula).now
             places = [i for i, variable in enumerate(self.instance.system.variables) if variable in read]
             known: dict[tuple[Value, ...], bool] = {}
 
@@ -177,14 +177,14 @@ class Walks:
             self._tests[formula] = holds
         return self._tests[formula]
 
-    def counterexample(self, formula: Term) -> State | None:
+    def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""
         holds = self.test(formula)
         return next((state for state in self.states if not holds(state)), None)
 
     def check(self, goal: Term) -> None:
         """Raise Violated if a walk reaches a state that violates the goal."""
-        if self.counterexample(goal) is not None:
+        if self.find_counterexample(goal) is not None:
             # An ordinary search through the known states confirms the violation, and finds a short trace.
             known = self._known
             trace = search_instance(goal, self.instance, len(known) + 1, known.__contains__).trace
@@ -192,7 +192,7 @@ class Walks:
                 raise Violated(trace)
 
 
-def evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
+def gather_evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
     """Walks in the user's model and in two or three other instances, as far as they can be explored.
 
     share  multiplies the number of states, and the work.
@@ -202,7 +202,7 @@ def evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
     if (model := problem.model) is not None:
         with suppress(*FAILURES):
             known = [tuple(state[v] for v in system.variables) for state in model.states]
-            found.append(Walks(instance_of(problem, model.constants), known[:: len(known) // states + 1]))
+            found.append(Walks(make_instance(problem, model.constants), known[:: len(known) // states + 1]))
             found[-1].walk(states, seconds)
     for switch, (sets, numbers) in enumerate(_SIZES, 1):
         if switch > 2 and sum(len(walks.states) for walks in found) > 2 * states:
@@ -215,7 +215,7 @@ def evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
     return [walks for walks in found if walks.states]
 
 
-def larger_instances(problem: Problem) -> Iterator[Walks]:
+def walk_larger_instances(problem: Problem) -> Iterator[Walks]:
     """Walks with constants that are larger than those of most models."""
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2)[0].constants.values()
@@ -228,7 +228,7 @@ def larger_instances(problem: Problem) -> Iterator[Walks]:
                 yield walks
 
 
-def instances_at_numerals(problem: Problem) -> Iterator[Walks]:
+def walk_to_numerals(problem: Problem) -> Iterator[Walks]:
     """Deep walks in which the numbers reach a large numeral of the module, as in ``counter % 256``."""
     system, numerals = problem.system, set[int]()
     for whole in reached([system.init, system.next, problem.goal, *problem.related], system.own):
@@ -245,30 +245,30 @@ def instances_at_numerals(problem: Problem) -> Iterator[Walks]:
         # One at a time comes first, because another number may be that of the processes.
         groups = dict.fromkeys([*((constant,) for constant in numbers), tuple(numbers)] if numbers else [])
         for numeral, group, beyond in product(sorted(numerals), groups, (0, 1)):
-            if numeral ** _dimensions(system, group) >= _NUMERALS.stop:
+            if numeral ** _count_dimensions(system, group) >= _NUMERALS.stop:
                 continue  # no budget can interrupt the building of a single value
             with suppress(*FAILURES):
-                instance = instance_of(problem, {**small, **dict.fromkeys(group, numeral + beyond)})
+                instance = make_instance(problem, {**small, **dict.fromkeys(group, numeral + beyond)})
                 conditions(instance)  # raises NotExplored if an ASSUME is false
                 walks = Walks(instance)
                 walks.walk(_STATES + _ROUNDS * numeral, _SECONDS / 2, depth=_ROUNDS * numeral)
                 yield walks
 
 
-def _dimensions(system: TransitionSystem, constants: Sequence[Symbol]) -> int:
+def _count_dimensions(system: TransitionSystem, constants: Sequence[Symbol]) -> int:
     """How deeply the constructors of functions and sets nest whose domains depend on these constants."""
 
     @cache
-    def depth(term: Term) -> int:
+    def measure_depth(term: Term) -> int:
         parts, own = [*children(term)], 0
         if isinstance(term, Apply) and term.op in system.own and not system.own[term.op].recursive:
             parts.append(system.own[term.op].body)
         if isinstance(term, Bind) and term.binder in (Binder.FUNCTION, Binder.MAP):
             domains = (symbols_in(bound.domain, system.own) for bound in term.bounds if bound.domain)
             own = sum(not set(used).isdisjoint(constants) for used in domains)
-        return own + max(map(depth, parts), default=0)
+        return own + max(map(measure_depth, parts), default=0)
 
-    return max(depth(system.init), depth(system.next))
+    return max(measure_depth(system.init), measure_depth(system.next))
 
 
 def _resize_instance(problem: Problem, sets: Iterator[int], numbers: Iterator[int], switch: int) -> Instance:
@@ -281,10 +281,10 @@ def _resize_instance(problem: Problem, sets: Iterator[int], numbers: Iterator[in
             sizes[constant] = next(numbers)
         elif isinstance(value, frozenset) and _is_flat(value):
             sizes[constant] = next(sets)
-    return instance_of(problem, small_instances(problem.system, 2, sizes=sizes)[0].constants)
+    return make_instance(problem, small_instances(problem.system, 2, sizes=sizes)[0].constants)
 
 
-def instance_of(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
+def make_instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
     """The instance for walks with these constants."""
     return Instance(problem.system, constants, reach=Reach(range(_REACH), 2), in_order=True)
 

@@ -22,11 +22,11 @@ _MAX_TERMS: Final = 16
 """The number of comparisons grows with the square of the number of terms."""
 
 
-def written_terms(
+def list_written_terms(
     system: TransitionSystem, goals: Sequence[Term], paths: Paths, units: TermUnits
 ) -> list[Term]:
     """The first few such terms of the goals and the actions, with the bound variables of the paths."""
-    every = [path for root in paths.roots.values() for path in root.descendants()]
+    every = [path for root in paths.roots.values() for path in root.list_descendants()]
     known, keys = {path.term for path in every}, {bound for path in every for bound in path.scope}
     texts = [*goals, *(action.closed for action in system.actions)]
     found: dict[Term, None] = {}
@@ -36,27 +36,30 @@ def written_terms(
             margins.update(
                 dict.fromkeys(
                     a
-                    for a in _summands(term)
+                    for a in _list_summands(term)
                     if isinstance(a, Apply) and a.op in system.constants and not a.args
                 )
             )
-        if _is_small_value(term, system) and (renamed := _with_keys(term, domains, paths, keys)) is not None:
+        if (
+            _is_small_value(term, system)
+            and (renamed := _rename_to_keys(term, domains, paths, keys)) is not None
+        ):
             found[renamed] = None
     numbers = [path for path in every if path.values and all(isinstance(v, int) for _, v in path.values)]
     shifted = [
         builtin("+", path.term, margin)
         for margin in margins
         for path in numbers
-        if units.unit(path.term, path.scope) is units.unit(margin, ())
+        if units.infer_unit(path.term, path.scope) is units.infer_unit(margin, ())
     ]
     lookups = [term for term in found if term not in known]
     return [*lookups[:_MAX_TERMS], *shifted[:_MAX_TERMS]]
 
 
-def _summands(term: Term) -> Iterator[Term]:
+def _list_summands(term: Term) -> Iterator[Term]:
     if is_builtin_of(term, ("+", "-")):
         for argument in term.args:
-            yield from _summands(argument)
+            yield from _list_summands(argument)
     else:
         yield term
 
@@ -67,7 +70,7 @@ def _is_small_value(term: Term, system: TransitionSystem) -> bool:
     return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
 
 
-def _with_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]) -> Term | None:
+def _rename_to_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]) -> Term | None:
     """Rename the bound variables to those of the paths; None if no path ranges over one of their domains."""
     own = [symbol for symbol in domains if symbol in term.free]
     sorts = {key.domain for key in keys}
@@ -75,7 +78,7 @@ def _with_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]) -> 
         return None
     scope: list[Bound] = []
     for symbol in own:
-        scope.append(paths.key(domains[symbol], scope))
+        scope.append(paths.choose_key(domains[symbol], scope))
     if not keys.issuperset(scope):
         return None
     return substitute(term, {symbol: ref(key.symbol) for symbol, key in zip(own, scope, strict=True)})

@@ -22,9 +22,9 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import Trace, search_instance
 from tlaverify.obligations.context import ContextFact
-from tlaverify.search.infer.grammar.families import pairwise_intersection
-from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
-from tlaverify.search.infer.premises.model_assumptions import instantiated
+from tlaverify.search.infer.grammar.families import state_pairwise_intersection
+from tlaverify.search.infer.premises.missing_assumptions import guess_assumptions
+from tlaverify.search.infer.premises.model_assumptions import list_instantiated_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 
 _MAX_STATES: Final = 2_000
@@ -45,14 +45,14 @@ def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> Non
     except NotExplored as error:
         refused = error
     assumed = system.assumptions
-    if _satisfiable(system, assumed):
+    if _is_satisfiable(system, assumed):
         raise refused
-    blamed = [f for f in assumed if _satisfiable(system, [a for a in assumed if a is not f])]
-    if not blamed and _satisfiable(system, []):
-        blamed = [f for f in assumed if not _satisfiable(system, [f])] or list(assumed)
+    blamed = [f for f in assumed if _is_satisfiable(system, [a for a in assumed if a is not f])]
+    if not blamed and _is_satisfiable(system, []):
+        blamed = [f for f in assumed if not _is_satisfiable(system, [f])] or list(assumed)
     if not blamed:
         raise refused
-    alone = [f for f in blamed if not _satisfiable(system, [f])]
+    alone = [f for f in blamed if not _is_satisfiable(system, [f])]
     blamed = alone or blamed
     marks = []
     notes = []
@@ -69,27 +69,27 @@ def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> Non
     raise DiagnosticError([Diagnostic("invariant", message, tuple(marks), notes=tuple(notes), hints=(hint,))])
 
 
-def _satisfiable(system: TransitionSystem, assumptions: Sequence[ContextFact]) -> bool:
+def _is_satisfiable(system: TransitionSystem, assumptions: Sequence[ContextFact]) -> bool:
     return are_satisfiable(replace(system, assumptions=tuple(assumptions)))
 
 
-def false_without(problem: Problem) -> Iterator[tuple[Term, Trace]]:
+def refute_without_assumptions(problem: Problem) -> Iterator[tuple[Term, Trace]]:
     r"""Find missing assumptions, such as ``"none" \notin Node``.
 
     Yields each one with a behaviour that violates it and in which the goal becomes false.
     """
-    for formula in likely_assumptions(problem):
+    for formula in guess_assumptions(problem):
         if not is_builtin(formula, "\\notin"):
             continue
         try:
-            trace = _trace(problem, *formula.args)
+            trace = _find_trace(problem, *formula.args)
         except NotExplored:
             continue
         if trace is not None:
             yield formula, trace
 
 
-def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
+def suggest_assumptions(problem: Problem, trace: Trace) -> Iterator[Term]:
     r"""Assumptions that would exclude the trace.
 
     They are ASSUMEs of an instantiated module, which are no assumptions of the module that instantiates it;
@@ -101,8 +101,8 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
     values = trace.instance.constants
     for formula in (
         *_find_false_instantiated(system, values),
-        *_meeting(system, trace),
-        *disjoint(system, values),
+        *_state_intersections(system, trace),
+        *state_disjoint(system, values),
     ):
         assumed = ContextFact(module_assumption(formula), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
@@ -111,10 +111,10 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
 
 def _find_false_instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
     meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
-    yield from (f for f in instantiated(system.module) if truth(f, meaning) is False)
+    yield from (f for f in list_instantiated_assumptions(system.module) if truth(f, meaning) is False)
 
 
-def disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+def state_disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
     r"""``S \cap T = {}`` for the constant sets that have common elements here."""
     values = [(c, constants[c]) for c in system.constants if c in constants]
     sets = [(c, v) for c, v in values if isinstance(v, frozenset)]
@@ -123,13 +123,13 @@ def disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Ite
             yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
 
 
-def _meeting(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
+def _state_intersections(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
     for constant, value in trace.instance.constants.items():
         members = list(value) if isinstance(value, frozenset) else []
         sets = [m for m in members if isinstance(m, frozenset)]
         if not sets or len(sets) < len(members) or all(a & b for a in sets for b in sets):
             continue
-        yield pairwise_intersection(system, ref(constant))
+        yield state_pairwise_intersection(system, ref(constant))
 
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:
@@ -142,7 +142,7 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
     return all(search.trace is None and search.reached is not None for search in listed)
 
 
-def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
+def _find_trace(problem: Problem, element: Term, family: Term) -> Trace | None:
     """A behaviour that makes the goal false if the element is in the set; None if there is none."""
     system = problem.system
     assert isinstance(element, Apply | Term) and isinstance(family, Apply)

@@ -12,14 +12,14 @@ from tlaverify.kernel.binders import forall
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Term, builtin, disjunction, is_builtin, ref
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.infer.clauses.statement import with_plain_names
+from tlaverify.search.infer.clauses.statement import rename_generated
 from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.samples.sample import Sample
 
 
-def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
+def guess_conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     """Narrow each union type for each control state.
 
     The formulas hold in all states of the sample.
@@ -27,20 +27,20 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     system = sample.instance.system
     structure = TypeStructure(system.definitions)
     parts = [
-        (part, [*structure.alternatives(own)])
+        (part, [*structure.list_alternatives(own)])
         for variable, type_ in typing.types.items()
-        for part, own in structure.parts(ref(variable), type_)
+        for part, own in structure.list_parts(ref(variable), type_)
     ]
     controls = [(p, sets) for p, sets in parts if all(is_builtin(s, "{}") for s in sets)]
     unions = [(p, sets) for p, sets in parts if len(sets) > 1 and (p, sets) not in controls]
     for control, labels in controls:
         for part, sets in unions:
             with suppress(NotExplored):
-                for fact in _facts(control, labels, part, sets, sample):
-                    yield with_plain_names(fact, set(system.module.scope.names))
+                for fact in _list_facts(control, labels, part, sets, sample):
+                    yield rename_generated(fact, set(system.module.scope.names))
 
 
-def _facts(
+def _list_facts(
     control: Template, labels: list[Term], part: Template, sets: list[Term], sample: Sample
 ) -> Iterator[Term]:
     pairs = zip(control.parameters, part.parameters, strict=False)
@@ -48,9 +48,9 @@ def _facts(
     bounds = (*control.parameters, *(b for b in part.parameters if b.symbol not in same))
     value = substitute(part.term, same)
 
-    def fact(at: list[Term], within: list[Term]) -> Term:
+    def state_fact(at: list[Term], within: list[Term]) -> Term:
         sides = ((control.term, at), (value, within))
-        body = builtin("=>", *(disjunction([_member(term, s) for s in own]) for term, own in sides))
+        body = builtin("=>", *(disjunction([_state_membership(term, s) for s in own]) for term, own in sides))
         return forall(bounds, body)
 
     found: dict[tuple[Term, ...], list[Term]] = {}
@@ -58,11 +58,11 @@ def _facts(
         needed = sets
         for one in sets:
             fewer = [s for s in needed if s != one]
-            needed = fewer if sample.always(fact([label], fewer)) else needed
+            needed = fewer if sample.holds_always(state_fact([label], fewer)) else needed
         if needed and needed != sets:
             found.setdefault(tuple(needed), []).append(label)
-    return (fact(at, [*within]) for within, at in found.items())
+    return (state_fact(at, [*within]) for within, at in found.items())
 
 
-def _member(value: Term, within: Term) -> Term:
+def _state_membership(value: Term, within: Term) -> Term:
     return builtin("=", value, within.args[0]) if is_builtin(within, "{}") else builtin("\\in", value, within)

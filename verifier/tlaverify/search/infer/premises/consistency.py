@@ -28,9 +28,9 @@ def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> t
     Raises DiagnosticError, with the contradictory assumptions, if they are inconsistent.
     """
     system = problem.system
-    if _some_constants_satisfy(system):
+    if _has_satisfying_constants(system):
         return ()
-    facts = [_named_by_formula(f.hypothesis, problem) for f in system.assumptions]
+    facts = [_name_by_formula(f.hypothesis, problem) for f in system.assumptions]
     question = context_of_assumptions(
         initiation(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
     )
@@ -45,7 +45,7 @@ def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> t
     return found.undecided
 
 
-def _some_constants_satisfy(system: TransitionSystem) -> bool:
+def _has_satisfying_constants(system: TransitionSystem) -> bool:
     """Whether all assumptions are true for the constants of the TLC model or of a small instance.
 
     Evaluating them takes a fraction of the time that solvers need to find a model.
@@ -58,7 +58,7 @@ def _some_constants_satisfy(system: TransitionSystem) -> bool:
         return False
 
 
-def _named_by_formula(fact: Hypothesis, problem: Problem) -> Hypothesis:
+def _name_by_formula(fact: Hypothesis, problem: Problem) -> Hypothesis:
     """Name an assumption of the command line by its formula, because it has no place in a file."""
     if fact.name not in problem.additions.assumed or not isinstance(fact.statement, Term):
         return fact

@@ -29,7 +29,7 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.premises.types_from_states import ConstantSets, type_of
+from tlaverify.search.infer.premises.types_from_states import ConstantSets, infer_type
 
 
 def read_constant_type(
@@ -62,7 +62,7 @@ def read_constant_type(
         return name in written and constant not in symbols_in(name, system.definitions)
 
     sets.keep_for_constant(is_usable)
-    type_ = type_of([(0, value)], sets)
+    type_ = infer_type([(0, value)], sets)
     if type_ is None or any(t == builtin("{}") or is_builtin(t, "UNION") for t in subterms(type_)):
         return None  # the model has no example of some part, or no name for a domain
     type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, _list_domains(written, type_))

@@ -21,7 +21,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.problem.counting import counted_sets
+from tlaverify.search.infer.problem.counting import list_counted_sets
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem
 
@@ -30,7 +30,7 @@ _STRUCTURES: Final = ("RECSET", "\\X", "[->]", "Seq")
 IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
-def likely_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
+def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
     r"""Guess the assumptions that the specification relies on but does not state.
 
     - ``e \notin S`` if a type is ``S \cup {e}``: such a value is usually meant to be different from all
@@ -78,7 +78,7 @@ def _list_finite_sets(problem: Problem, formulas: Iterable[Term]) -> Iterator[Te
     found: dict[Term, None] = {}
     for formula in formulas:
         ranges = (fold.range for _, fold in find_folds([formula], problem.system) if fold.over == "set")
-        for counted in (*counted_sets(formula, problem.system.definitions), *ranges):
+        for counted in (*list_counted_sets(formula, problem.system.definitions), *ranges):
             whole = counted
             if isinstance(counted, Bind) and counted.bounds[0].domain is not None:
                 whole = counted.bounds[0].domain

@@ -35,15 +35,15 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.choices import find_choices
-from tlaverify.search.infer.grammar.equations import cardinality_of
-from tlaverify.search.infer.grammar.families import pairwise_intersection
+from tlaverify.search.infer.grammar.equations import find_cardinality
+from tlaverify.search.infer.grammar.families import state_pairwise_intersection
 from tlaverify.search.infer.premises.constant_types import has_stated_type, read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 
-def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
+def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     """Formulas that hold for the constants' examples and that no ASSUME states.
 
     They only relate constants of the same sort: one role with another role, but not a role with a message.
@@ -60,15 +60,15 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
         *_relate_constants(system, examples),
     ]
     found += _describe_tables(system, used, examples)
-    found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
+    found += [f for f in list_instantiated_assumptions(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
     counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
     added = any(fold.over == "set" for _, fold in find_folds([system.next, goal], system))
-    chooses = find_choices((system.next, goal), system) and cardinality_of(system) is not None
-    if counted or added or chooses or (counts_down and cardinality_of(system) is not None):
+    chooses = find_choices((system.next, goal), system) and find_cardinality(system) is not None
+    if counted or added or chooses or (counts_down and find_cardinality(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
@@ -76,7 +76,7 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     return [f for f in dict.fromkeys(found) if f not in stated]
 
 
-def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
+def list_instantiated_assumptions(module: ModuleInfo) -> dict[Term, FactEntry]:
     """The named ASSUMEs of instantiated modules, after substitution."""
     facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
     others = (e for e in facts if not (e.assumed or e.theorem or e.params))
@@ -202,14 +202,14 @@ def _describe_collection(
         yield builtin("~", builtin("=", ref(constant), builtin("<<>>")))
     members = [element for element in elements if isinstance(element, frozenset)]
     if members and members == elements and all(a & b for a in members for b in members):
-        yield pairwise_intersection(system, ref(constant))
+        yield state_pairwise_intersection(system, ref(constant))
 
 
 def _describe_graph(
     system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
     """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
-    names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
+    names = [fresh(pick_unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
     ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
     for nodes in (ref(c) for c, v in examples.items() if isinstance(v, frozenset)):
@@ -264,7 +264,7 @@ def _describe_tables(
         tests = table.body.args[:-1:2]
         written = {term.value for test in tests for term in subterms(test) if isinstance(term, Str)}
         for keys in (s for s, elements in sets.items() if elements <= written):
-            key = Bound(fresh(unused_name("x", system.module.scope.names)), keys)
+            key = Bound(fresh(pick_unused_name("x", system.module.scope.names)), keys)
             value = Apply(symbol, (ref(key.symbol),))
             facts = (forall([key], builtin("\\in", value, values)) for values in sets)
             yield from (fact for fact in facts if holds_in_model(system, fact))
@@ -274,7 +274,7 @@ def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value])
     r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
     sorts = sorts_of(system)
 
-    def element(constant: Symbol) -> Sort:
+    def find_element_sort(constant: Symbol) -> Sort:
         parts = sorts.of(constant).parts
         return parts[0].representative if parts else Sort()
 
@@ -289,10 +289,10 @@ def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value])
             yield builtin("~", builtin("=", ref(c), ref(d)))
     for c, v in single:
         for s, elements in sets:
-            if sorts.of(c) is element(s):
+            if sorts.of(c) is find_element_sort(s):
                 yield builtin("\\in" if v in elements else "\\notin", ref(c), ref(s))
     for (s, some), (t, more) in combinations(sets, 2):
-        if not some & more and element(s) is element(t):
+        if not some & more and find_element_sort(s) is find_element_sort(t):
             yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
         elif some <= more:
             yield builtin("\\subseteq", ref(s), ref(t))

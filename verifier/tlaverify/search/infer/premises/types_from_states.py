@@ -41,7 +41,7 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.infer.problem.types import Typing, typing_of
+from tlaverify.search.infer.problem.types import Typing, extract_typing
 
 _SIZES: Final = (2, 3)
 """With two sizes, a set that grows with a constant differs from one that is fixed."""
@@ -83,14 +83,14 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         return None
     sets = ConstantSets(system, instances, whole)
     types: dict[Symbol, Term] = {}
-    starting = typing_of(system, system.init, "")
+    starting = extract_typing(system, system.init, "")
     for place, variable in enumerate(system.variables):
         known = (t.get(variable) for t in (declared or {}, starting.types if starting else {}))
         named = [t for t in known if t is not None and not mentions_strings(t)]
         within = (t for t in named if _has_all(builtin("\\in", ref(variable), t), instances, states))
         try:
             seen = dict.fromkeys((i, state[place]) for i, state in states)
-            term = next(within, None) or type_of(seen, sets)
+            term = next(within, None) or infer_type(seen, sets)
         except RecursionError:  # values that are nested ever more deeply
             term = None
         if term is None:
@@ -170,7 +170,7 @@ class ConstantSets:
         self.known[:] = [(term, sets) for term, sets in self.known if is_usable(term)]
         self.single[:] = [(term, values) for term, values in self.single if is_usable(term)]
 
-    def equal(self, seen: Iterable[Seen]) -> Term | None:
+    def find_equal(self, seen: Iterable[Seen]) -> Term | None:
         """The first constant set that equals each of the given sets in its instance."""
         wanted = list(seen)
         return next((t for t, sets in self.known if all(sets[i] == v for i, v in wanted)), None)
@@ -237,7 +237,7 @@ def _list_constant_terms(system: TransitionSystem) -> Iterator[Term]:
                     yield domain
 
 
-def type_of(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
+def infer_type(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
     """A set that contains all these values."""
     values = list(seen)
     sorts: dict[str, list[Seen]] = {}
@@ -262,13 +262,15 @@ def _classify(value: Value) -> str:
     return "set" if isinstance(value, frozenset) else "function"
 
 
-def _numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
+def _type_numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     for name, values in sets.known if sets.of_constant else ():
         is_declared = isinstance(name, Apply) and name.op.kind is Kind.CONSTANT
         if is_declared and all(number in values[i] for i, number in seen):
             return [name]  # the model numbers its nodes
     places = sorted({i for i, _ in seen})
-    known = sets.equal((i, frozenset(v for j, v in seen if j == i)) for i in places) if sets.whole else None
+    known = (
+        sets.find_equal((i, frozenset(v for j, v in seen if j == i)) for i in places) if sets.whole else None
+    )
     if known is not None:
         return [known]
     found = [frozenset(v for j, v in seen if j == i) for i in places]
@@ -278,30 +280,32 @@ def _numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     return [builtin("Nat" if natural else "Int")]
 
 
-def _subsets(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
+def _type_subsets(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     elements = [(i, e) for i, v in seen if isinstance(v, frozenset) for e in ORDER.sorted(v)]
-    inner = type_of(dict.fromkeys(elements), sets)
+    inner = infer_type(dict.fromkeys(elements), sets)
     return None if inner is None else [builtin("SUBSET", inner)]
 
 
-def _functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
+def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     tables = [(i, pairs(v)) for i, v in seen if isinstance(v, FiniteFunction)]
     values = [(i, v) for i, t in tables for v in t.values()]
-    domain = sets.equal((i, frozenset(t)) for i, t in tables)
+    domain = sets.find_equal((i, frozenset(t)) for i, t in tables)
     names = all(t and all(isinstance(k, str) for k in t) for _, t in tables)
     if names and (domain is None or len({_classify(v) for _, v in values}) > 1):
         return _type_records(tables, sets)
     if domain is not None:
-        inner = type_of(dict.fromkeys(values), sets)
+        inner = infer_type(dict.fromkeys(values), sets)
         return None if inner is None else [builtin("[->]", domain, inner)]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):
         return _type_partial_functions(tables, values, sets)
     lengths = {len(t) for _, t in tables}
     if len(lengths) == 1 and 2 <= (length := lengths.pop()) <= _KINDS:
-        factors = [type_of(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)]
+        factors = [
+            infer_type(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)
+        ]
         known = [f for f in factors if f is not None]
         return [builtin("\\X", *known)] if len(known) == length else None
-    inner = type_of(dict.fromkeys(values), sets)
+    inner = infer_type(dict.fromkeys(values), sets)
     return None if inner is None else [builtin("Seq", inner)]
 
 
@@ -309,8 +313,8 @@ def _type_partial_functions(
     tables: Sequence[tuple[int, Mapping[Value, Value]]], values: Sequence[Seen], sets: ConstantSets
 ) -> list[Term] | None:
     r"""``UNION {[D -> V] : D \in SUBSET K}``, for functions whose domain differs between states."""
-    keys = type_of(dict.fromkeys((i, k) for i, t in tables for k in t), sets)
-    inner = type_of(dict.fromkeys(values), sets)
+    keys = infer_type(dict.fromkeys((i, k) for i, t in tables for k in t), sets)
+    inner = infer_type(dict.fromkeys(values), sets)
     if keys is None or inner is None:
         return None
     domain = fresh("D")
@@ -329,7 +333,7 @@ def _type_records(
     for fields, members in groups.items():
         parts: list[Term] = []
         for field in fields:
-            inner = type_of(dict.fromkeys((i, t[field]) for i, t in members), sets)
+            inner = infer_type(dict.fromkeys((i, t[field]) for i, t in members), sets)
             if inner is None:
                 return None
             parts += [Str(field), inner]
@@ -339,8 +343,8 @@ def _type_records(
 
 _FORMS: Final = {
     "truth": lambda seen, sets: [builtin("BOOLEAN")],
-    "number": _numbers,
+    "number": _type_numbers,
     "name": lambda seen, sets: sets.cover(seen),
-    "set": _subsets,
-    "function": _functions,
+    "set": _type_subsets,
+    "function": _type_functions,
 }

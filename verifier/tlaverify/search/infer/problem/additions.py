@@ -17,7 +17,7 @@ from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.context import ContextFact
-from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 _FINITE: Final = ("Cardinality", "IsFiniteSet")
 _HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
@@ -51,7 +51,7 @@ def open_module(
     """Read the module in ``file``. If there are additions, return a module that extends it with them.
 
     assumed, hints  formulas in the module's scope, from the command line.
-    using           formulas for ``with_assumptions``, whose standard operators must be in scope.
+    using           formulas for ``add_assumptions``, whose standard operators must be in scope.
 
     Raises DiagnosticError for a module or formula that cannot be read.
     """
@@ -67,8 +67,8 @@ def open_module(
     if not assumed and not hints and not extends:
         return module, Additions(module.name)
     taken = module.scope.names
-    names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(assumed) + 1))
-    own = tuple(unused_name(f"Hint{i}", taken) for i in range(1, len(hints) + 1))
+    names = tuple(pick_unused_name(f"Assumed{i}", taken) for i in range(1, len(assumed) + 1))
+    own = tuple(pick_unused_name(f"Hint{i}", taken) for i in range(1, len(hints) + 1))
     given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, assumed, strict=True)]
     # LOCAL keeps a hint from being taken for the module's type invariant, which a proof would cite by name.
     given += [("--hint", f"LOCAL {n} ==", f) for n, f in zip(own, hints, strict=True)]
@@ -78,13 +78,13 @@ def open_module(
     return found, Additions(module.name, dict.fromkeys(names, "--assume"), terms, extends)
 
 
-def with_assumptions(
+def add_assumptions(
     system: TransitionSystem, additions: Additions, formulas: Sequence[Term], origin: str
 ) -> tuple[TransitionSystem, Additions]:
     """Add constant formulas to the system's assumptions. ``origin`` is the name of the TLC configuration."""
     origins, facts = dict(additions.assumed), list(system.assumptions)
     for formula in formulas:
-        name = unused_name(f"Assumed{len(origins) + 1}", {*system.module.scope.names, *origins})
+        name = pick_unused_name(f"Assumed{len(origins) + 1}", {*system.module.scope.names, *origins})
         origins[name] = origin
         if is_builtin(formula, "\\notin"):  # the parser's form, in which the written proof will have it
             formula = builtin("~", builtin("\\in", *formula.args))

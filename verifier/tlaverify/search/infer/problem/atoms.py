@@ -37,7 +37,7 @@ class Atom:
     sorts: tuple[Term, ...]
     tier: int
 
-    def at(self, arguments: Iterable[Term]) -> Term:
+    def apply(self, arguments: Iterable[Term]) -> Term:
         """The predicate applied to these arguments."""
         return substitute(self.term, dict(zip(self.parameters, arguments, strict=True)))
 
@@ -47,7 +47,7 @@ class Atom:
         return isinstance(self.term, Bind)
 
 
-def normal(formula: Template) -> Template:
+def normalise(formula: Template) -> Template:
     """Rename the parameters to ``a0``, ``a1`` ..., without those that do not occur."""
     used = [b for b in formula.parameters if b.symbol in formula.term.free]
     names = {b.symbol: placeholder(f"a{i}") for i, b in enumerate(used)}

@@ -31,22 +31,22 @@ from tlaverify.models.systems.unfold import unfold_head
 _COUNT: Final = "Cardinality"
 
 
-def without_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+def eliminate_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
     """Replace each ``Cardinality(S) <= 1`` in the formula.
 
     The new formula implies the old one; for finite sets they are equivalent.  None if there is no such
     comparison in a positive position.
     """
-    found = _rewritten(formula, definitions)
+    found = _rewrite(formula, definitions)
     return None if found == formula else found
 
 
 def counts_state(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
     """Whether the formula mentions the cardinality of a set in the state."""
-    return any(variables_in(s, definitions) for s in counted_sets(formula, definitions))
+    return any(variables_in(s, definitions) for s in list_counted_sets(formula, definitions))
 
 
-def counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def list_counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The sets whose cardinality the formula mentions, directly or through definitions."""
     used = (definitions[s].body for s in symbols_in(formula, definitions) if s in definitions)
     for part in (formula, *used):
@@ -61,23 +61,23 @@ def _is_count(term: Term) -> bool:
     return isinstance(term, Apply) and (term.op.scope, term.op.name) == ("FiniteSets", _COUNT)
 
 
-def _rewritten(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _rewrite(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     if all(s.name != _COUNT for s in symbols_in(term, definitions)):
         return term
     found = unfold_head(term, definitions)
     if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
-        out = map_parts(found, lambda body: _rewritten(body, definitions))
+        out = map_parts(found, lambda body: _rewrite(body, definitions))
         return term if out == found else out
     if not isinstance(found, Apply):
         return term
     args = found.args
     if is_builtin_of(found, ("/\\", "\\/")):
-        new = tuple(_rewritten(a, definitions) for a in args)
+        new = tuple(_rewrite(a, definitions) for a in args)
     elif is_builtin(found, "=>"):
-        new = (args[0], _rewritten(args[1], definitions))
+        new = (args[0], _rewrite(args[1], definitions))
     else:
         counted = _find_counted_set(found)
-        return term if counted is None else _one(counted, unfold_head(counted, definitions))
+        return term if counted is None else _state_uniqueness(counted, unfold_head(counted, definitions))
     return term if new == args else builtin(found.op.name, *new)
 
 
@@ -93,7 +93,7 @@ def _find_counted_set(term: Apply) -> Term | None:
     return left.args[0] if listed or (few is not None and right == few) else None
 
 
-def _one(s: Term, inside: Term) -> Term:
+def _state_uniqueness(s: Term, inside: Term) -> Term:
     """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
     s = inside if isinstance(inside, Bind) and inside.binder is Binder.FILTER else s
     one, two = fresh("x"), fresh("y")

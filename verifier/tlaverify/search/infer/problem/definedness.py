@@ -35,7 +35,7 @@ from tlaverify.models.systems.unfold import unfold_head
 ALWAYS: Final = builtin("TRUE")
 
 
-def own_condition(term: Term) -> Term:
+def state_own_condition(term: Term) -> Term:
     """The condition of the term's outermost operator, if its arguments have values. ALWAYS if it is total."""
     if isinstance(term, Bind):
         bounded = term.binder is Binder.CHOOSE and term.bounds[0].domain is not None
@@ -64,43 +64,47 @@ class Definedness:
         self._definitions, self._numbers = definitions, numbers
         self._conditions: Final[dict[Term, Term]] = {}
 
-    def condition(self, term: Term) -> Term:
+    def state_condition(self, term: Term) -> Term:
         """A formula that is true if the term has a value."""
         if term not in self._conditions:
-            self._conditions[term] = _all(self._parts(unfold_head(term, self._definitions)))
+            self._conditions[term] = _conjoin(self._list_parts(unfold_head(term, self._definitions)))
         return self._conditions[term]
 
-    def _parts(self, term: Term) -> list[Term]:
+    def _list_parts(self, term: Term) -> list[Term]:
         if isinstance(term, Bind):
             domains = [b.domain for b in term.bounds if b.domain is not None]
             if len(domains) < len(term.bounds):
                 return []
             bounds, body = open_bind(term)
-            inner = self.condition(body)
+            inner = self.state_condition(body)
             inside = ALWAYS if inner == ALWAYS else forall(bounds, inner)
-            return [*map(self.condition, domains), inside, own_condition(term)]
+            return [*map(self.state_condition, domains), inside, state_own_condition(term)]
         if isinstance(term, Let) or not isinstance(term, Apply):
             return []
         args = term.args
         if is_builtin(term, "IF"):
             test, negated = args[0], builtin("~", args[0])
-            return [self.condition(test), self._under([test], args[1]), self._under([negated], args[2])]
+            return [
+                self.state_condition(test),
+                self._state_under([test], args[1]),
+                self._state_under([negated], args[2]),
+            ]
         if is_builtin(term, "/\\") or is_builtin(term, "=>"):
-            return [self._under(args[:i], a) for i, a in enumerate(args)]
+            return [self._state_under(args[:i], a) for i, a in enumerate(args)]
         if is_builtin(term, "\\/"):
-            return [self._under([builtin("~", b) for b in args[:i]], a) for i, a in enumerate(args)]
+            return [self._state_under([builtin("~", b) for b in args[:i]], a) for i, a in enumerate(args)]
         if is_builtin(term, "CASE"):
-            arms = (self._under([test], arm) for test, arm in zip(args[::2], args[1::2], strict=False))
-            return [own_condition(term), *arms]
+            arms = (self._state_under([test], arm) for test, arm in zip(args[::2], args[1::2], strict=False))
+            return [state_own_condition(term), *arms]
         numeric = self._numbers is not None and is_builtin_of(term, ("<", "<=", "+", "-", "*"))
         operands = (builtin("\\in", a, self._numbers) for a in args if numeric and self._numbers)
-        return [*map(self.condition, args), *operands, own_condition(term)]
+        return [*map(self.state_condition, args), *operands, state_own_condition(term)]
 
-    def _under(self, premises: Iterable[Term], term: Term) -> Term:
-        condition, given = self.condition(term), list(premises)
+    def _state_under(self, premises: Iterable[Term], term: Term) -> Term:
+        condition, given = self.state_condition(term), list(premises)
         return builtin("=>", conjunction(given), condition) if given and condition != ALWAYS else condition
 
 
-def _all(conditions: Iterable[Term]) -> Term:
+def _conjoin(conditions: Iterable[Term]) -> Term:
     flat = (p for c in conditions for p in (c.args if is_builtin(c, "/\\") else (c,)))
     return conjunction([c for c in dict.fromkeys(flat) if c != ALWAYS])

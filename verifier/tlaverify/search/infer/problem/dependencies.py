@@ -17,7 +17,7 @@ from tlaverify.models.systems.unfold import unfold_head
 _ARITHMETIC: Final = ("+", "-", "*", "^", "%", "\\div", "Len", "Cardinality")
 
 
-def assigned_variable(term: Term) -> Symbol | None:
+def find_assigned_variable(term: Term) -> Symbol | None:
     r"""The variable v if the formula is ``v' = e`` or ``v' \in S``; else None."""
     if not is_builtin_of(term, ("=", "\\in")) or not is_builtin(left := term.args[0], "'"):
         return None
@@ -40,11 +40,11 @@ class DataDependencies:
         for action in self.guards:
             self._visit(action, {}, action)
 
-    def sources(self, variable: Symbol) -> set[Symbol]:
+    def find_sources(self, variable: Symbol) -> set[Symbol]:
         """The variable, and the variables in the values that are assigned to it."""
         return {variable, *self._sources[variable]}
 
-    def closure(self, variables: Iterable[Symbol]) -> set[Symbol]:
+    def reach(self, variables: Iterable[Symbol]) -> set[Symbol]:
         """The variables with their direct and indirect sources."""
         found, todo = set[Symbol](), list(variables)
         while todo:
@@ -55,7 +55,7 @@ class DataDependencies:
 
     def may_grow(self, variable: Symbol) -> bool:
         """Whether the variable can receive a computed number. Other numbers are only copied identifiers."""
-        return not self._arithmetic.isdisjoint(self.closure([variable]))
+        return not self._arithmetic.isdisjoint(self.reach([variable]))
 
     def _computes(self, value: Term) -> bool:
         terms = (t for whole in reached([value], self._definitions) for t in subterms(whole))
@@ -79,11 +79,12 @@ class DataDependencies:
             guards.update(*domains.values())
             if any(b.domain is not None and self._computes(b.domain) for b in term.bounds):
                 assigned = map(
-                    assigned_variable, (t for w in reached([term], self._definitions) for t in subterms(w))
+                    find_assigned_variable,
+                    (t for w in reached([term], self._definitions) for t in subterms(w)),
                 )
                 self._arithmetic.update(filter(None, assigned))
             self._visit(term.body, {**bound, **domains}, action)
-        elif isinstance(term, Apply) and (variable := assigned_variable(term)) is not None:
+        elif isinstance(term, Apply) and (variable := find_assigned_variable(term)) is not None:
             self._sources[variable] |= read(term.args[1])
             if self._computes(term.args[1]):
                 self._arithmetic.add(variable)
@@ -97,7 +98,7 @@ class DataDependencies:
 _COMPUTED: Final[WeakKeyDictionary[TransitionSystem, DataDependencies]] = WeakKeyDictionary()
 
 
-def dependencies_of(system: TransitionSystem) -> DataDependencies:
+def get_dependencies(system: TransitionSystem) -> DataDependencies:
     """The dependencies of the system, computed once."""
     if system not in _COMPUTED:
         _COMPUTED[system] = DataDependencies(system)

@@ -15,7 +15,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
-def frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
+def list_frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
     r"""The conjuncts of ``Init`` that mention only frozen variables, except types ``v \in S``."""
     changed = _find_changed_variables(system)
     if changed is None:

@@ -9,7 +9,7 @@ from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.problem.additions import Additions
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.types import Typing
 
 
@@ -48,7 +48,7 @@ class Problem:
     model: ModelStates | None = None
     conjectures: tuple[Term, ...] = ()
 
-    def assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
+    def list_assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
         """The assumptions that a proof may use, except ``unused``, each with its name or origin.
 
         The origin is ``--assume`` or a file such as ``Queue.cfg``.  The name is empty for an unnamed ASSUME.
@@ -76,12 +76,12 @@ class Problem:
         return self.goal if self.plain is None else self.plain
 
 
-def with_wider_types(problem: Problem, sets: bool = False) -> Problem:
+def widen_types(problem: Problem, sets: bool = False) -> Problem:
     """Put Nat in place of intervals, in the types of the variables that hold computed numbers.
 
     sets  whether to do the same for the elements of sets.
     """
-    typing, grows = problem.typing, dependencies_of(problem.system).may_grow
-    wider = typing.wider(problem.system.definitions, sets=sets).types
+    typing, grows = problem.typing, get_dependencies(problem.system).may_grow
+    wider = typing.widen(problem.system.definitions, sets=sets).types
     types = {v: wider[v] if grows(v) else type_ for v, type_ in typing.types.items()}
     return replace(problem, typing=typing.with_types(types))

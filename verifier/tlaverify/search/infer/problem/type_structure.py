@@ -38,19 +38,19 @@ class TypeStructure:
         self.definitions: Final = definitions
         self._numbers: Final = count()
 
-    def variable(self, sort: Term) -> tuple[Term, tuple[Bound, ...]]:
+    def make_variable(self, sort: Term) -> tuple[Term, tuple[Bound, ...]]:
         """A new parameter that ranges over the set."""
         symbol = placeholder(f"x{next(self._numbers)}")
         return ref(symbol), (Bound(symbol, sort),)
 
-    def apart(self, term: Term, bounds: tuple[Bound, ...]) -> tuple[Term, tuple[Bound, ...]]:
+    def rename_apart(self, term: Term, bounds: tuple[Bound, ...]) -> tuple[Term, tuple[Bound, ...]]:
         """Rename the term's parameters apart. Returns (term, new parameters)."""
-        new = {b.symbol: self.variable(b.domain) for b in bounds if b.domain is not None}
+        new = {b.symbol: self.make_variable(b.domain) for b in bounds if b.domain is not None}
         return substitute(term, {s: v for s, (v, _) in new.items()}), tuple(
             b for _, own in new.values() for b in own
         )
 
-    def unfolded(self, type_: Term) -> Term:
+    def unfold(self, type_: Term) -> Term:
         r"""Unfold the name of a type if its definition shows more structure.
 
         For ``(SUBSET S) \ {{}}`` and ``{f \in [S -> T] : ...}``, the result is the set on the left.
@@ -67,12 +67,12 @@ class TypeStructure:
             return found
         return found if is_builtin(found, "SUBSET") else type_
 
-    def members(self, type_: Term, inside: bool = False) -> Iterator[tuple[Term, tuple[Bound, ...]]]:
+    def list_members(self, type_: Term, inside: bool = False) -> Iterator[tuple[Term, tuple[Bound, ...]]]:
         r"""The forms of the elements: ``<<"ack", x0>>`` for ``{"ack"} \X Node``.
 
         inside  whether the elements are parts of tuples or records, which may contain sets.
         """
-        found = self.unfolded(type_)
+        found = self.unfold(type_)
         args = found.args if isinstance(found, Apply) else ()
         if is_builtin(found, "{}"):
             yield from ((a, ()) for a in args)
@@ -80,25 +80,25 @@ class TypeStructure:
             yield from ((builtin(b), ()) for b in ("TRUE", "FALSE"))
         elif is_builtin(found, "\\cup"):
             for a in args:
-                yield from self.members(a, inside)
+                yield from self.list_members(a, inside)
         elif is_builtin_of(found, ("\\X", "RECSET")):
             fields = args[::2] if is_builtin(found, "RECSET") else ()
             sets = args[1::2] if fields else args
-            for row in product(*(list(self.members(s, inside=True)) for s in sets)):
-                parts = [self.apart(*one) for one in row]
+            for row in product(*(list(self.list_members(s, inside=True)) for s in sets)):
+                parts = [self.rename_apart(*one) for one in row]
                 values = [t for t, _ in parts]
                 bounds = tuple(b for _, own in parts for b in own)
                 record = (x for pair in zip(fields, values, strict=False) for x in pair)
                 yield builtin("REC", *record) if fields else builtin("<<>>", *values), bounds
         elif not is_builtin_of(found, ("[->]", "Seq") if inside else ("SUBSET", "[->]", "Seq")):
-            yield self.variable(type_)
+            yield self.make_variable(type_)
 
-    def alternatives(self, type_: Term) -> Iterator[Term]:
+    def list_alternatives(self, type_: Term) -> Iterator[Term]:
         """The parts of a union; each element of an enumeration is a part of its own."""
-        found = self.unfolded(type_)
+        found = self.unfold(type_)
         if is_builtin(found, "\\cup"):
             for part in found.args:
-                yield from self.alternatives(part)
+                yield from self.list_alternatives(part)
         elif is_builtin(found, "{}"):
             yield from (builtin("{}", element) for element in found.args)
         elif is_builtin(found, "BOOLEAN"):
@@ -106,29 +106,29 @@ class TypeStructure:
         else:
             yield type_
 
-    def state_parts(self, types: Mapping[Symbol, Term]) -> list[tuple[Template, Term]]:
-        """The ``parts`` of all variables."""
-        return [part for variable, type_ in types.items() for part in self.parts(ref(variable), type_)]
+    def list_state_parts(self, types: Mapping[Symbol, Term]) -> list[tuple[Template, Term]]:
+        """The parts of all variables."""
+        return [part for variable, type_ in types.items() for part in self.list_parts(ref(variable), type_)]
 
-    def parts(
+    def list_parts(
         self, value: Term, type_: Term, bounds: tuple[Bound, ...] = ()
     ) -> Iterator[tuple[Template, Term]]:
         """Yield the leaves of a value's functions, tuples and records, each with its type."""
-        found = self.unfolded(type_)
+        found = self.unfold(type_)
         args = found.args if isinstance(found, Apply) else ()
         if is_builtin(found, "[->]"):
-            for argument, own in self.members(args[0]):
-                yield from self.parts(builtin("APPLY", value, argument), args[1], (*bounds, *own))
+            for argument, own in self.list_members(args[0]):
+                yield from self.list_parts(builtin("APPLY", value, argument), args[1], (*bounds, *own))
         elif is_builtin(found, "\\X"):
             for i, a in enumerate(args, 1):
-                yield from self.parts(builtin("APPLY", value, Num(i)), a, bounds)
+                yield from self.list_parts(builtin("APPLY", value, Num(i)), a, bounds)
         elif is_builtin(found, "RECSET"):
             for field, a in zip(args[::2], args[1::2], strict=True):
-                yield from self.parts(builtin("APPLY", value, field), a, bounds)
+                yield from self.list_parts(builtin("APPLY", value, field), a, bounds)
         else:
             yield Template(value, bounds), type_
 
-    def partial(self, type_: Term) -> tuple[Term, Term] | None:
+    def match_partial(self, type_: Term) -> tuple[Term, Term] | None:
         r"""K and V if the set is ``UNION {[D -> V] : D \in SUBSET K}``."""
         inner = type_.args[0] if is_builtin(type_, "UNION") else None
         if not isinstance(inner, Bind) or inner.binder is not Binder.MAP or len(inner.bounds) > 1:
@@ -150,6 +150,6 @@ class TypeStructure:
         """Whether the set contains only integers, according to its definition."""
         return is_builtin_of(unfold_head(type_, self.definitions), ("Nat", "Int", ".."))
 
-    def constant(self, term: Term) -> bool:
+    def is_constant(self, term: Term) -> bool:
         """Whether the term mentions neither variables nor parameters."""
         return not term.free and not variables_in(term, self.definitions)

@@ -57,11 +57,11 @@ class Typing:
         known = (*self.frozen, *facts)
         return replace(self, formula=builtin("/\\", self.formula, *facts), name="", frozen=known)
 
-    def only(self, variables: Container[Symbol]) -> Typing:
+    def restrict(self, variables: Container[Symbol]) -> Typing:
         """The type invariant for these variables only, without facts about frozen variables."""
-        return _of({v: t for v, t in self.types.items() if v in variables})
+        return _make_typing({v: t for v, t in self.types.items() if v in variables})
 
-    def wider(
+    def widen(
         self, definitions: Mapping[Symbol, Definition], below: bool = False, sets: bool = False
     ) -> Typing:
         """The type invariant with Nat or Int in place of intervals.
@@ -76,10 +76,14 @@ class Typing:
 
     def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
         """The type invariant with other types, and with the same facts about frozen variables."""
-        return self if types == self.types else replace(_of(types).with_frozen(self.frozen), open=self.open)
+        return (
+            self
+            if types == self.types
+            else replace(_make_typing(types).with_frozen(self.frozen), open=self.open)
+        )
 
 
-def _of(types: Mapping[Symbol, Term]) -> Typing:
+def _make_typing(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
 
 
@@ -94,7 +98,7 @@ def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, s
     if is_builtin(found, "[->]"):
         inner: tuple[Term, ...] = (found.args[0], widen(found.args[1], definitions, to_int, sets))
     elif is_builtin(found, "SUBSET") and sets:
-        inner = (_wider_elements(found.args[0], definitions),)
+        inner = (_widen_elements(found.args[0], definitions),)
     elif is_builtin_of(found, ("\\cup", "\\X", "Seq")):
         inner = tuple(widen(a, definitions, to_int, sets) for a in found.args)
     elif is_builtin(found, "RECSET"):
@@ -104,7 +108,7 @@ def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, s
     return type_ if inner == found.args else builtin(found.op.name, *inner)
 
 
-def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _widen_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     r"""Like ``widen``, for the elements of a set.
 
     ``1 .. n`` becomes ``Nat \ {0}``, so that lemmas do not confuse an index with other numbers.
@@ -113,7 +117,7 @@ def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Te
     if is_builtin(found, "..") and found.args[0] == Num(1):
         return INDICES
     if is_builtin(found, "\\X"):
-        return builtin("\\X", *(_wider_elements(a, definitions) for a in found.args))
+        return builtin("\\X", *(_widen_elements(a, definitions) for a in found.args))
     return widen(type_, definitions, False, True)
 
 
@@ -124,7 +128,7 @@ def find_typing(system: TransitionSystem, name: str = "") -> Typing | None:
         if not isinstance(entry, Defined) or entry.definition.params or entry.info.level is not Level.STATE:
             continue
         if name in ("", other):
-            found = typing_of(system, ref(entry.definition.symbol), other)
+            found = extract_typing(system, ref(entry.definition.symbol), other)
             if found is not None and (best is None or _rank(found) > _rank(best)):
                 best = found
     return best
@@ -134,7 +138,7 @@ def _rank(typing: Typing) -> tuple[int, bool]:
     return len(typing.types), bool(typing.name)
 
 
-def typing_of(system: TransitionSystem, formula: Term, name: str) -> Typing | None:
+def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing | None:
     """Read types from the conjuncts of a formula.
 
     The formula itself is the type invariant if it has no other conjuncts.
@@ -142,7 +146,7 @@ def typing_of(system: TransitionSystem, formula: Term, name: str) -> Typing | No
     parts = [unfold_head(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
     types: dict[Symbol, Term] = {}
     for part in parts:
-        found = _typing(system, part)
+        found = _match_type(system, part)
         if found is not None:
             types.setdefault(*found)
     if not types:
@@ -152,7 +156,7 @@ def typing_of(system: TransitionSystem, formula: Term, name: str) -> Typing | No
     return Typing(types, builtin("/\\", *(builtin("\\in", ref(v), t) for v, t in types.items())))
 
 
-def _typing(system: TransitionSystem, part: Term) -> tuple[Symbol, Term] | None:
+def _match_type(system: TransitionSystem, part: Term) -> tuple[Symbol, Term] | None:
     r"""The variable and its type if the formula is ``v \in S`` or ``v \subseteq S`` with a constant set S."""
     if not is_builtin_of(part, ("\\in", "\\subseteq")):
         return None

@@ -58,19 +58,19 @@ UNDEFINED: Final = (
 """The exceptions for a formula without a value in a state."""
 
 
-def _and(left: Bits, right: Bits) -> Bits:
+def _conjoin(left: Bits, right: Bits) -> Bits:
     left_true, left_undefined = left
     right_true, right_undefined = right
     # As in TLC, the right side needs a value only where the left side is true.
     return left_true & right_true, left_undefined | (left_true & right_undefined)
 
 
-def _not(operand: Bits) -> Bits:
+def _negate(operand: Bits) -> Bits:
     true, undefined = operand
     return ~(true | undefined), undefined
 
 
-def _or(left: Bits, right: Bits) -> Bits:
+def _disjoin(left: Bits, right: Bits) -> Bits:
     left_true, left_undefined = left
     right_true, right_undefined = right
     # The right side counts only where the left side is false.
@@ -79,9 +79,9 @@ def _or(left: Bits, right: Bits) -> Bits:
 
 
 _JOINED: Final[dict[str, Callable[[Bits, Bits], Bits]]] = {
-    "/\\": _and,
-    "\\/": _or,
-    "=>": lambda a, b: _or(_not(a), b),
+    "/\\": _conjoin,
+    "\\/": _disjoin,
+    "=>": lambda a, b: _disjoin(_negate(a), b),
     "<=>": lambda a, b: (~(a[0] ^ b[0]) & ~(a[1] | b[1]), a[1] | b[1]),
 }
 
@@ -106,7 +106,7 @@ class Columns:
         self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
         self._members: dict[Term, Callable[[Elements], dict[Any, int] | None]] = {}
 
-    def of(self, atom: Atom) -> list[int]:
+    def compute(self, atom: Atom) -> list[int]:
         """The bit vectors of an atom, for all arguments in the order of ``product``.
 
         Raises one of UNDEFINED if the atom has no value for some of them.
@@ -115,7 +115,7 @@ class Columns:
         rows = list(product(*(self._elements(s) for s in atom.sorts)))
         charge(Operation.LEARNER_NODE, len(rows))
         try:
-            column = self._formula(atom.term, slots, len(slots))
+            column = self._compile_formula(atom.term, slots, len(slots))
             found = [column(row) for row in rows]
         except UNDEFINED:
             found = [(0, self.all)]
@@ -126,14 +126,14 @@ class Columns:
             return [sum(bits for state, bits in states if holds(state, *row)) for row in rows]
         return [true & self.all for true, _ in found]
 
-    def _formula(self, term: Term, slots: dict[Symbol, int], depth: int) -> Column:
+    def _compile_formula(self, term: Term, slots: dict[Symbol, int], depth: int) -> Column:
         """The bit vector of a formula as a function of a row of values.
 
         slots  the position of each variable in the row.
         depth  the length of the row.
         """
         if not variables_in(term, self._definitions):
-            return self._per_state(term, slots)
+            return self._compile_per_state(term, slots)
         if isinstance(term, Bind):
             domains = [b.domain for b in term.bounds if b.domain is not None]
             constant = not any(variables_in(d, self._definitions) for d in domains)
@@ -141,17 +141,17 @@ class Columns:
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._compile_shared(term, slots, self._tests, self._compile_quantifier)
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
-                return self._over_state(term, domains[0], slots, depth)
+                return self._compile_over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
             body = unfold_head(term, self._definitions)
             if body != term:
-                return self._formula(body, slots, depth)
+                return self._compile_formula(body, slots, depth)
         elif is_builtin(term, "~"):
-            inner = self._formula(term.args[0], slots, depth)
-            return lambda row: _not(inner(row))
+            inner = self._compile_formula(term.args[0], slots, depth)
+            return lambda row: _negate(inner(row))
         elif is_builtin_of(term, _JOINED):
             join = _JOINED[term.op.name]
-            first, *others = [self._formula(a, slots, depth) for a in term.args]
+            first, *others = [self._compile_formula(a, slots, depth) for a in term.args]
 
             def combine(row: Elements) -> Bits:
                 out = first(row)
@@ -160,17 +160,17 @@ class Columns:
                 return out
 
             return combine
-        return self._per_state(term, slots)
+        return self._compile_per_state(term, slots)
 
     def _compile_quantifier(self, term: Term, names: Sequence[Symbol]) -> Column:
         """A quantifier over constant sets.  Many atoms have the same one, or ignore some of its variables."""
         assert isinstance(term, Bind)
         slots, depth = {name: i for i, name in enumerate(names)}, len(names)
         inner = slots | {b.symbol: depth + i for i, b in enumerate(term.bounds)}
-        body = self._formula(term.body, inner, depth + len(term.bounds))
-        ranges = [self._range(b.domain, slots) for b in term.bounds if b.domain is not None]
+        body = self._compile_formula(term.body, inner, depth + len(term.bounds))
+        ranges = [self._compile_range(b.domain, slots) for b in term.bounds if b.domain is not None]
         some = term.binder is Binder.EXISTS
-        join, none = (_or, (0, 0)) if some else (_and, (self.all, 0))
+        join, none = (_disjoin, (0, 0)) if some else (_conjoin, (self.all, 0))
 
         def quantify(row: Elements) -> Bits:
             out = none
@@ -180,25 +180,27 @@ class Columns:
 
         return quantify
 
-    def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
+    def _compile_over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
         """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
-        body = self._formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
-        own, asked = [s for s in slots if s in domain.free], self._per_state(term, slots)
+        body = self._compile_formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
+        own, asked = [s for s in slots if s in domain.free], self._compile_per_state(term, slots)
         some = term.binder is Binder.EXISTS
 
         def quantify(row: Elements) -> Bits:
-            elements = self._few_elements(domain, own, tuple(row[slots[s]] for s in own))
+            elements = self._index_few_elements(domain, own, tuple(row[slots[s]] for s in own))
             if elements is None:
                 return asked(row)
             out = 0, 0
             for element, inside in elements.items():
                 holds = body((*row, element))
-                out = _or(out, _and((inside, 0), holds if some else _not(holds)))
-            return out if some else _not(out)
+                out = _disjoin(out, _conjoin((inside, 0), holds if some else _negate(holds)))
+            return out if some else _negate(out)
 
         return quantify
 
-    def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
+    def _index_few_elements(
+        self, domain: Term, own: Sequence[Symbol], values: Elements
+    ) -> dict[Any, int] | None:
         """Map each value to the states whose set contains it. Returns None for large or undefined sets."""
         key = domain, tuple(own), values
         if key not in self._few:
@@ -213,7 +215,7 @@ class Columns:
                 self._few[key] = found
         return self._few[key]
 
-    def _range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
+    def _compile_range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
         """The elements of a set that is constant, or that depends only on bound variables."""
         if not domain.free:
             elements = self._elements(domain)
@@ -230,7 +232,7 @@ class Columns:
 
         return list_range
 
-    def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
+    def _compile_per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
         """Evaluate an atomic formula once for each combination of values of its free variables."""
         return self._compile_shared(term, slots, self._tests, self._test)
 
@@ -247,16 +249,16 @@ class Columns:
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
         if normal not in known:
             known[normal] = cache(compile_(normal, names))
-        return _on_places(known[normal], [slots[s] for s in own])
+        return _apply_on_places(known[normal], [slots[s] for s in own])
 
     def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
         if is_builtin(term, "\\in") and not variables_in(term.args[0], self._definitions):
             owner = term.args[1]
             if is_builtin(owner, "APPLY") or (isinstance(owner, Apply) and owner.op in self._places):
-                return self._member(term, names)
-        return self._truth(term, names)
+                return self._compile_member(term, names)
+        return self._compile_truth(term, names)
 
-    def _truth(self, term: Term, names: Sequence[Symbol]) -> Column:
+    def _compile_truth(self, term: Term, names: Sequence[Symbol]) -> Column:
         partition = self._partition(term, names, self._instance.predicate)
 
         def test(values: Elements) -> Bits:
@@ -265,12 +267,12 @@ class Columns:
 
         return test
 
-    def _member(self, term: Apply, names: Sequence[Symbol]) -> Column:
+    def _compile_member(self, term: Apply, names: Sequence[Symbol]) -> Column:
         r"""For ``e \in s`` with a constant e: look up the states whose set s contains e."""
         slots = {name: i for i, name in enumerate(names)}
-        members = self._compile_shared(term.args[1], slots, self._members, self._with_each)
+        members = self._compile_shared(term.args[1], slots, self._members, self._compile_index)
         value = self._instance.function(term.args[0], names)
-        otherwise = cache(lambda: self._truth(term, names))
+        otherwise = cache(lambda: self._compile_truth(term, names))
 
         def test(values: Elements) -> Bits:
             found = members(values)
@@ -278,11 +280,13 @@ class Columns:
 
         return test
 
-    def _with_each(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], dict[Any, int] | None]:
+    def _compile_index(
+        self, term: Term, names: Sequence[Symbol]
+    ) -> Callable[[Elements], dict[Any, int] | None]:
         """Map each value to the states whose set contains it. The map is None unless all sets are finite."""
-        partition = self._values_of(term, names)
+        partition = self._compile_values(term, names)
 
-        def members(values: Elements) -> dict[Any, int] | None:
+        def index_members(values: Elements) -> dict[Any, int] | None:
             sets, undefined = partition(values)
             if undefined or not all(isinstance(whole, frozenset) for whole in sets):
                 return None
@@ -292,9 +296,9 @@ class Columns:
                     found[member] = found.get(member, 0) | bits
             return found
 
-        return members
+        return index_members
 
-    def _values_of(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], Partition]:
+    def _compile_values(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], Partition]:
         return self._partition(term, names, self._instance.function)
 
     def _partition(
@@ -306,7 +310,7 @@ class Columns:
         """
         whole = cache(lambda: compile_(term, names))
 
-        def by_states(values: Elements) -> Partition:
+        def group_by_states(values: Elements) -> Partition:
             function = whole()
             self._instance.count_calls(function, len(self._group_states(term)))
             return _group_by_result(
@@ -314,19 +318,19 @@ class Columns:
             )
 
         if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
-            return by_states
+            return group_by_states
         varying = {
             a: placeholder(f"v{i}") for i, a in enumerate(term.args) if variables_in(a, self._definitions)
         }
         slots = {name: i for i, name in enumerate(names)}
-        operands = [self._compile_shared(a, slots, self._partitions, self._values_of) for a in varying]
+        operands = [self._compile_shared(a, slots, self._partitions, self._compile_values) for a in varying]
         outer = Apply(term.op, tuple(ref(varying[a]) if a in varying else a for a in term.args))
         operator = compile_(outer, [*names, *varying.values()])
 
-        def by_operands(values: Elements) -> Partition:
+        def group_by_operands(values: Elements) -> Partition:
             parts = [operand(values) for operand in operands]
             if prod(len(classes) for classes, _ in parts) > 2 * len(self._states):
-                return by_states(values)
+                return group_by_states(values)
             rows, undefined = [(((), *values), self.all)], 0
             for classes, missing in parts:
                 undefined |= missing
@@ -334,7 +338,7 @@ class Columns:
             self._instance.count_calls(operator, len(rows))
             return _group_by_result(operator, rows, undefined)
 
-        return by_operands
+        return group_by_operands
 
     def _is_simple(self, term: Term) -> bool:
         """Whether the term is constant, or only applies simple operators to variables."""
@@ -360,13 +364,13 @@ class Columns:
         return self._alike[used]
 
 
-def _on_places(function: Callable[[Elements], T], places: Sequence[int]) -> Callable[[Elements], T]:
+def _apply_on_places(function: Callable[[Elements], T], places: Sequence[int]) -> Callable[[Elements], T]:
     """Apply the function to these positions of a row."""
-    select = tuple_getter(places)
+    select = make_tuple_getter(places)
     return lambda row: function(select(row))
 
 
-def tuple_getter(places: Sequence[int]) -> Callable[[Sequence[Any]], Elements]:
+def make_tuple_getter(places: Sequence[int]) -> Callable[[Sequence[Any]], Elements]:
     """Like ``itemgetter``, but the result is a tuple for any number of places."""
     if len(places) > 1:
         return itemgetter(*places)
@@ -393,7 +397,7 @@ def _group_by_result(
     return classes, undefined
 
 
-def with_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> list[int]:
+def append_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> list[int]:
     """Append the new columns to the rows; their bits begin at ``first``."""
     if not columns or not rows:
         return list(rows)

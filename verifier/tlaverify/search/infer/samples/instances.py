@@ -96,7 +96,7 @@ class Instances:
         parts = [
             t
             for type_ in problem.typing.types.values()
-            for t in _unfolded_subterms(type_, system.definitions)
+            for t in _list_unfolded_subterms(type_, system.definitions)
         ]
         self._longest: Final = int(sequences)
         self._spread = bool(self._longest)
@@ -109,7 +109,7 @@ class Instances:
         self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
         self._large: Final = frozenset(n for n in written if n >= _MAX_NUMBERS)
         self._written = self._large
-        self._lowest: Final = self._least()
+        self._lowest: Final = self._find_least_number()
         self._made: Final[dict[Size, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
@@ -120,21 +120,21 @@ class Instances:
         self.refused: NotExplored | None = None
         self.doubtful: Trace | None = None
 
-    def for_goal(self, problem: Problem) -> Instances:
+    def copy_for_goal(self, problem: Problem) -> Instances:
         """The same instances and samples, for a problem with another goal."""
         other = copy(self)
         other.problem, other.doubtful, other._checked = problem, None, set()
         return other
 
-    def of_model(self) -> Sample | None:
+    def sample_model(self) -> Sample | None:
         """The states of the user's TLC model that have small numbers. None if there are none."""
         if not self._of_model:
             self._of_model.append(None)
             with suppress(NotExplored):
-                self._of_model[0] = self._model_sample()
+                self._of_model[0] = self._build_model_sample()
         return self._of_model[0]
 
-    def _model_sample(self) -> Sample | None:
+    def _build_model_sample(self) -> Sample | None:
         model, system = self.problem.model, self.problem.system
         if model is None:
             return None
@@ -144,7 +144,7 @@ class Instances:
         numbers = sorted(seen | set(range(self._lowest, 2 if states else _MAX_NUMBERS)), key=abs)[
             :_MAX_MODEL_NUMBERS
         ]
-        lengths = (len(x) for value in values for x in _sequences_in(value))
+        lengths = (len(x) for value in values for x in _list_sequences(value))
         bounds = StateBounds(
             tuple(sorted(numbers)), min(max((2, *lengths)), _MAX_NUMBERS) if states else _MAX_NUMBERS
         )
@@ -152,7 +152,7 @@ class Instances:
         states = list(filter(bounds, states)) if states else spread(instance, _TEST_STATES, bounds)
         return Sample(instance, states, False, bounds) if states else None
 
-    def first(self) -> list[Sample]:
+    def sample_first(self) -> list[Sample]:
         """Sample the largest instance that can be explored completely, and some of its neighbours.
 
         Some specifications have no state if all sets have three elements, but have states if one set has
@@ -160,7 +160,7 @@ class Instances:
 
         Raises Violated if the goal is false in one of them, and NotExplored if no instance has states.
         """
-        best = self._grown(self._small)
+        best = self._grow(self._small)
         sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
         top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
         more = (top.with_set(s, _MAX_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
@@ -173,20 +173,20 @@ class Instances:
         chosen = [best, self.largest, replace(self.largest, other=True), replace(best, sets=twos)]
         # each value of a Boolean or string constant
         chosen += [best.with_set(s, n) for s in self._either for n in (1, 2)]
-        samples = self._samples(dict.fromkeys(chosen))
+        samples = self._sample_each(dict.fromkeys(chosen))
         if not samples and self.doubtful is not None:
             raise Violated(self.doubtful)
-        model, most = self.of_model(), max((len(s.states) for s in samples), default=0)
+        model, most = self.sample_model(), max((len(s.states) for s in samples), default=0)
         if model is not None and most * _POOR_SAMPLE < min(len(model.states), self.limit):
             samples = [model, *(s for s in samples if len(s.states) > 1)]
         return self._require_samples(samples)
 
-    def largest_complete(self) -> list[Sample]:
-        """Like ``first``, but only the largest instance that can be explored completely."""
-        self.largest = self._grown(self._small)
-        return self._require_samples(self._samples([self.largest]))
+    def sample_largest_complete(self) -> list[Sample]:
+        """Like ``sample_first``, but only the largest instance that can be explored completely."""
+        self.largest = self._grow(self._small)
+        return self._require_samples(self._sample_each([self.largest]))
 
-    def _samples(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
+    def _sample_each(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
         return [s for size in sizes if (s := self.sample(size, limit)) is not None]
 
     def _require_samples(self, samples: list[Sample]) -> list[Sample]:
@@ -199,20 +199,20 @@ class Instances:
         small = self._small
         ones = tuple((s, n if s in self._sets or s in self._either else min(n, 1)) for s, n in small.sets)
         for size in dict.fromkeys((small, replace(small, sets=ones))):
-            yield from self._samples([size])
+            yield from self._sample_each([size])
 
-    def smallest(self) -> Sample | None:
-        """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
+    def sample_smallest(self) -> Sample | None:
+        """The states of the smallest instance that ``sample_first`` looks at.  Raises as that does."""
         return self.sample(self._small)
 
-    def extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
+    def measure_extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
         """The sizes of the constants in the largest of these samples."""
         sizes = [size for size, sample in self._made.items() if sample is not None and sample in samples]
         top = max(sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.sets)), default=Size((), 0))
         return tuple((s, n) for s, n in top.sets if s not in self._either)
 
-    def deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
-        """Sample random walks for each pair (elements in a set, numbers). Raises as ``first`` does."""
+    def sample_deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
+        """Sample random walks for each pair (elements in a set, numbers). Raises as ``sample_first`` does."""
         small, self._spread = self._small, True
         out = []
         for elements, numbers in sizes:
@@ -223,12 +223,12 @@ class Instances:
                 self.largest = size if elements == _MAX_ELEMENTS else self.largest
         return self._require_samples(out)
 
-    def smaller(self) -> list[Sample]:
+    def sample_smaller(self) -> list[Sample]:
         """Sample the instances in which one set is a singleton. They refute many "not all" lemmas."""
         sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
-        return self._samples((size for size in sizes if size not in self._made), _SMALLER_STATES)
+        return self._sample_each((size for size in sizes if size not in self._made), _SMALLER_STATES)
 
-    def larger(self) -> list[Sample]:
+    def sample_larger(self) -> list[Sample]:
         """Sample larger instances. They refute lemmas that hold in small ones by chance."""
         size = self.largest
         sizes = [replace(size, longest=size.longest + 1)]
@@ -236,7 +236,7 @@ class Instances:
         for more in (1, 2):
             sets = tuple((s, n + more if s in self._sets else n) for s, n in size.sets)
             sizes.append(replace(fewer, sets=sets))
-        return self._samples(sizes, _LARGER_STATES)
+        return self._sample_each(sizes, _LARGER_STATES)
 
     def _has_size(self, size: Size) -> bool:
         """Whether there is an instance whose sets have exactly these sizes."""
@@ -252,7 +252,7 @@ class Instances:
         constants = {s: v for s, v in found.constants.items() if not s.arity}
         sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not _has_sets(v)}
         self._sets = set(sizes)
-        bounds = conjunction([t.args[1] for t in self._parts() if is_builtin(t, "..")])
+        bounds = conjunction([t.args[1] for t in self._list_parts() if is_builtin(t, "..")])
         ends = symbols_in(bounds, self.problem.system.definitions)  # N in 1..N
         read = symbols_in(self.problem.system.next, self.problem.system.definitions)
         numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
@@ -281,26 +281,26 @@ class Instances:
         self.sample(size)
         return size
 
-    def _least(self) -> int:
+    def _find_least_number(self) -> int:
         """The smallest number in states.
 
         It is negative if the specification writes a negative number, such as ``-1`` for "none", or if a type
         is Int.
         """
-        negated = (t.args[0] for t in self._parts() if is_builtin(t, "-."))
+        negated = (t.args[0] for t in self._list_parts() if is_builtin(t, "-."))
         types = subterms(conjunction([*self.problem.typing.types.values()]))
         integers = [-1] if any(is_builtin(t, "Int") for t in types) else []
         written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MAX_NUMBERS)
         return min((*integers, *written), default=0)
 
-    def _parts(self) -> Iterator[Term]:
+    def _list_parts(self) -> Iterator[Term]:
         """All subterms of the specification and the types, also in definitions."""
         system = self.problem.system
         texts = (system.init, system.next, *self.problem.typing.types.values())
         for whole in reached(texts, system.definitions):
             yield from subterms(whole)
 
-    def _grown(self, size: Size) -> Size:
+    def _grow(self, size: Size) -> Size:
         """Increase the size as long as the exploration is complete."""
         open_: list[Symbol | str | None] = [s for s, _ in size.sets if s in self._open]
         if self._counts:
@@ -347,9 +347,11 @@ class Instances:
         numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
         sizes = [replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))]
         sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
-        return Instances(self.problem)._samples(sizes, _TEST_STATES)  # ``self`` makes each sample only once
+        return Instances(self.problem)._sample_each(
+            sizes, _TEST_STATES
+        )  # ``self`` makes each sample only once
 
-    def others(self) -> Iterator[Sample]:
+    def sample_others(self) -> Iterator[Sample]:
         """Lazily sample the sizes at which lemmas learned in the largest instance may be false."""
         size = self.largest
         small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
@@ -363,7 +365,7 @@ class Instances:
             sizes.append(replace(small, numbers=size.numbers + 2))
         for other in dict.fromkeys(sizes):
             if other != size:
-                yield from self._samples([other], _TEST_STATES)
+                yield from self._sample_each([other], _TEST_STATES)
 
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
         """Sample the instance of this size. Returns None if it does not exist or repeats another size.
@@ -379,7 +381,7 @@ class Instances:
     def _check_goal(self, sample: Sample) -> None:
         """Raise Violated if the goal is false in a sample that was explored for another goal."""
         self._checked.add(sample)
-        if not sample.always(self.problem.goal):
+        if not sample.holds_always(self.problem.goal):
             reachable = set(sample.states).__contains__
             search = search_instance(self.problem.goal, sample.instance, self.limit, sample.bounds)
             if search.trace is None and not sample.complete:
@@ -407,7 +409,7 @@ class Instances:
         reach = size.longest or size.numbers
         return self._explore_instance(found.constants, bounds, reach, limit, size.longest, partly=partly)
 
-    def like(self, found: Counterexample) -> Sample | None:
+    def sample_like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
 
         None as for ``sample``.  Raises Violated.
@@ -472,21 +474,21 @@ class Instances:
         return sample
 
 
-def _unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def _list_unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The subterms of a type, also of the definitions that it uses."""
     for term in subterms(type_):
         found = unfold_head(term, definitions)
         yield found
         if found != term:
-            yield from _unfolded_subterms(found, definitions)
+            yield from _list_unfolded_subterms(found, definitions)
 
 
-def _sequences_in(value: Value) -> Iterator[tuple[Value, ...]]:
+def _list_sequences(value: Value) -> Iterator[tuple[Value, ...]]:
     if isinstance(value, tuple):
         yield value
     if isinstance(value, FiniteFunction):
         for part in pairs(value).values():
-            yield from _sequences_in(part)
+            yield from _list_sequences(part)
 
 
 def _has_sets(value: frozenset[Value]) -> bool:

@@ -16,7 +16,7 @@ from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.samples.columns import UNDEFINED, Columns, with_columns
+from tlaverify.search.infer.samples.columns import UNDEFINED, Columns, append_columns
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
@@ -26,7 +26,7 @@ _FEW: Final = 4
 """The numbers of states in which a predicate is tried first.  Most false predicates fail at once."""
 
 
-def ones(bits: int) -> Iterable[int]:
+def list_ones(bits: int) -> Iterable[int]:
     """The positions of the bits that are set."""
     while bits:
         low = bits & -bits
@@ -49,7 +49,7 @@ class _Group:
         self._atoms.append((first, atom, list(elements)))
         self._known.clear()
 
-    def row(self, state: State) -> int:
+    def compute_row(self, state: State) -> int:
         """The bits of the group's atoms that hold in the state."""
         key = self._values(state)
         found = self._known.get(key)
@@ -65,7 +65,7 @@ class _Group:
         return found
 
 
-def _alone(predicate: Term) -> Atom:
+def _make_lone_atom(predicate: Term) -> Atom:
     """An atom that is not part of the vocabulary."""
     return Atom(-1, predicate, (), (), 0)
 
@@ -112,7 +112,7 @@ class Sample:
         self.relations: Final[list[Atom]] = []
         self._atoms: Final[dict[int, frozenset[Symbol]]] = {}
         self._elements: Final[dict[Term, tuple[Any, ...]]] = {}
-        self._found = Columns(instance, self.states, self.elements)
+        self._found = Columns(instance, self.states, self.list_elements)
         self._groups: Final[dict[tuple[int, ...], _Group]] = {}
         self._successors: Final[dict[State, list[State]]] = {}
 
@@ -124,9 +124,9 @@ class Sample:
         self.columns[:] = (a | b << len(self.states) for a, b in zip(self.columns, new.columns, strict=True))
         self.states.extend(states)
         self.all = (1 << len(self.states)) - 1
-        self._found = Columns(self.instance, self.states, self.elements)
+        self._found = Columns(self.instance, self.states, self.list_elements)
 
-    def successors(self, state: State) -> list[State]:
+    def list_successors(self, state: State) -> list[State]:
         """The first successors of a state within the bounds; none if the evaluator fails."""
         if state not in self._successors:
             try:
@@ -141,7 +141,7 @@ class Sample:
         atom, elements = self.ground[bit]
         return _holds(self.instance.predicate(atom.term, atom.parameters), state, elements)
 
-    def elements(self, sort: Term) -> tuple[Any, ...]:
+    def list_elements(self, sort: Term) -> tuple[Any, ...]:
         """The elements of a constant set; for Nat and Int, the numbers in ``bounds.wider``."""
         found = self._elements.get(sort)
         if found is None:
@@ -156,7 +156,7 @@ class Sample:
 
     def count(self, sorts: Iterable[Term]) -> int:
         """The number of tuples of elements of these sorts."""
-        return prod(len(self.elements(sort)) for sort in sorts)
+        return prod(len(self.list_elements(sort)) for sort in sorts)
 
     def extend(self, atoms: Iterable[Atom]) -> None:
         """Evaluate the atoms in all states, unless they are known."""
@@ -165,13 +165,13 @@ class Sample:
             if self.knows(atom):
                 continue
             self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
-            self.columns.extend(self._where(atom))
+            self.columns.extend(self._compute_columns(atom))
             used = sorted(places[v] for v in self._atoms[atom.index])
             if not used:
                 self.relations.append(atom)
             group = self._groups.setdefault(tuple(used), _Group(self.instance, used))
-            group.add(len(self.ground), atom, product(*(self.elements(s) for s in atom.sorts)))
-            for elements in product(*(self.elements(s) for s in atom.sorts)):
+            group.add(len(self.ground), atom, product(*(self.list_elements(s) for s in atom.sorts)))
+            for elements in product(*(self.list_elements(s) for s in atom.sorts)):
                 self.index[atom.index, elements] = len(self.ground)
                 self.ground.append((atom, elements))
                 self.named.append(frozenset(zip(atom.sorts, elements, strict=True)))
@@ -183,42 +183,44 @@ class Sample:
         Most samples only ever need their columns.
         """
         if self._in_rows < len(self.columns):
-            self._rows = with_columns(self._rows, self.columns[self._in_rows :], self._in_rows)
+            self._rows = append_columns(self._rows, self.columns[self._in_rows :], self._in_rows)
             self._in_rows = len(self.columns)
         return self._rows
 
-    def _where(self, atom: Atom) -> list[int]:
+    def _compute_columns(self, atom: Atom) -> list[int]:
         """The columns of the atom's ground instances."""
         try:
-            return self._found.of(atom)
+            return self._found.compute(atom)
         except UNDEFINED:
             test = self.instance.predicate(atom.term, atom.parameters)
             return [
                 sum(1 << n for n, state in enumerate(self.states) if _holds(test, state, elements))
-                for elements in product(*(self.elements(s) for s in atom.sorts))
+                for elements in product(*(self.list_elements(s) for s in atom.sorts))
             ]
 
     def knows(self, atom: Atom) -> bool:
         """Whether the atom has been evaluated."""
         return atom.index in self._atoms
 
-    def variables(self, atom: Atom) -> frozenset[Symbol]:
+    def get_variables(self, atom: Atom) -> frozenset[Symbol]:
         """The variables that a known atom mentions."""
         return self._atoms[atom.index]
 
-    def always(self, predicate: Term) -> bool:
+    def holds_always(self, predicate: Term) -> bool:
         """Whether a state predicate holds in all states. An undefined value counts as false."""
         test = self.instance.predicate(predicate)
         # The evaluator decides a quantifier over Nat exactly, but far more slowly than the columns.
         is_slow = any(is_builtin_of(t, ("Nat", "Int")) for t in subterms(predicate))
         some = self.states[:: len(self.states) // (_FEW if is_slow else _SOME) + 1]
-        return all(_holds(test, s, ()) for s in some) and self._where(_alone(predicate)) == [self.all]
+        return all(_holds(test, s, ()) for s in some) and self._compute_columns(
+            _make_lone_atom(predicate)
+        ) == [self.all]
 
     def varies(self, atom: Atom) -> bool:
         """Whether some ground instance of the atom is true in some states and false in others."""
-        rows = product(*(self.elements(s) for s in atom.sorts))
+        rows = product(*(self.list_elements(s) for s in atom.sorts))
         return any(self.columns[self.index[atom.index, row]] not in (0, self.all) for row in rows)
 
-    def row(self, state: State) -> int:
+    def compute_row(self, state: State) -> int:
         """The bits of all ground atoms that hold in a state, which may be unreachable."""
-        return sum(group.row(state) for group in self._groups.values())
+        return sum(group.compute_row(state) for group in self._groups.values())

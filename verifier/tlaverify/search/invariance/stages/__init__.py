@@ -1,6 +1,6 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-``STAGES`` lists them.  Before each, ``as_consequence`` tries to derive the property from what other goals
+``STAGES`` lists them.  Before each, ``try_as_consequence`` tries to derive the property from what other goals
 have proved meanwhile.
 
 The searches of a model share a ``SharedState``.  Each strategy first runs on the system without its unread
@@ -18,34 +18,30 @@ from typing import Final
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import find_trace
-from tlaverify.search.engine.turns import BudgetSpent, Cost, pause, seconds_spent
+from tlaverify.search.engine.turns import BudgetSpent, Cost, get_seconds_spent, pause
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.infer.premises.assumptions import lacking, require_instance
+from tlaverify.search.infer.premises.assumptions import require_instance, suggest_assumptions
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import Violated
-from tlaverify.search.invariance.apart import apart_from_reachable
+from tlaverify.search.invariance.apart import tell_apart_from_reachable
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import ModelGraph
-from tlaverify.search.invariance.stages.conjectured import with_conjectures, with_conjectures_first
-from tlaverify.search.invariance.stages.mined import (
-    with_constants_from_numerals,
-    with_mined_lemmas,
-    with_mined_lemmas_first,
-)
-from tlaverify.search.invariance.stages.sources import with_proposed_lemmas
+from tlaverify.search.invariance.stages.conjectured import try_conjectures, try_conjectures_first
+from tlaverify.search.invariance.stages.mined import refute_at_numerals, try_mining, try_mining_first
+from tlaverify.search.invariance.stages.sources import try_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
-from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas
+from tlaverify.search.invariance.stages.step_goals import try_proved_lemmas
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
-from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
+from tlaverify.search.invariance.stages.with_lemmas import list_refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
-    as_consequence,
-    by_enumeration,
-    with_fewer_types,
-    with_other_types,
-    with_own_predicates,
-    without_circuit,
-    without_lemmas,
+    try_as_consequence,
+    try_enumeration,
+    try_fewer_types,
+    try_other_types,
+    try_own_predicates,
+    try_without_circuit,
+    try_without_lemmas,
 )
 
 _UNBOUNDED_SIZES: Final = (2, 3)
@@ -74,41 +70,41 @@ _begin_general: Final = partial(take_turn, name="general", first=True)
 
 def _learn_or_mine(run: InferenceRun) -> Inference | None:
     """Start the general learner, and let mining go first if it is slow."""
-    counted = seconds_spent()
+    counted = get_seconds_spent()
 
     def is_late() -> bool:
         nonlocal counted
-        run.shared.learning += seconds_spent() - counted
-        counted = seconds_spent()
+        run.shared.learning += get_seconds_spent() - counted
+        counted = get_seconds_spent()
         return run.problem.model is not None and run.shared.learns_slowly
 
     found = _begin_general(run, is_late=is_late)
     if found is None and is_late():
-        return with_mined_lemmas(run) or _begin_general(run)
+        return try_mining(run) or _begin_general(run)
     if found is not None:
         run.shared.learning = 0.0
     return found
 
 
 STAGES: Final = (
-    Stage("no-lemmas", without_lemmas),
-    Stage("constants-from-numerals", with_constants_from_numerals, for_steps=False),
-    Stage("proposed-lemmas", with_proposed_lemmas),
-    Stage("conjectures", with_conjectures_first, for_steps=False),
-    Stage("early-mining", with_mined_lemmas_first, for_steps=False),  # if circuits would be large (ADR 055)
-    Stage("fewer-types", with_fewer_types),
-    Stage("enumeration", by_enumeration, for_steps=False),
+    Stage("no-lemmas", try_without_lemmas),
+    Stage("constants-from-numerals", refute_at_numerals, for_steps=False),
+    Stage("proposed-lemmas", try_proposed_lemmas),
+    Stage("conjectures", try_conjectures_first, for_steps=False),
+    Stage("early-mining", try_mining_first, for_steps=False),  # if circuits would be large (ADR 055)
+    Stage("fewer-types", try_fewer_types),
+    Stage("enumeration", try_enumeration, for_steps=False),
     Stage("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True)),
-    Stage("own-predicates", with_own_predicates),
+    Stage("own-predicates", try_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
-    Stage("proved-lemmas", with_proved_lemmas, for_invariants=False),
-    Stage("conjectures", with_conjectures, for_steps=False),
-    Stage("other-types", with_other_types),
-    Stage("late-mining", with_mined_lemmas, for_steps=False),
-    Stage("own-predicates-by-prover", without_circuit),
-    Stage("late-mining", with_mined_lemmas, for_steps=False),  # again, if other goals have new lemmas
-    Stage("enumeration", by_enumeration, for_invariants=False),  # late: a step goal is slow for each state
+    Stage("proved-lemmas", try_proved_lemmas, for_invariants=False),
+    Stage("conjectures", try_conjectures, for_steps=False),
+    Stage("other-types", try_other_types),
+    Stage("late-mining", try_mining, for_steps=False),
+    Stage("own-predicates-by-prover", try_without_circuit),
+    Stage("late-mining", try_mining, for_steps=False),  # again, if other goals have new lemmas
+    Stage("enumeration", try_enumeration, for_invariants=False),  # late: a step goal is slow for each state
     Stage("short-clauses", partial(take_turn, name="short-clauses")),  # ADR 029
     Stage("long-quorum-sequences", partial(take_turn, name="quorum-sequences")),
     Stage("long-general", partial(take_turn, name="general")),
@@ -142,7 +138,7 @@ def infer(
     try:
         result = _run_stages(run)
     except Violated as violated:
-        return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
+        return Falsified(violated.trace, tuple(suggest_assumptions(run.problem, violated.trace)))
     except KeyboardInterrupt:
         return replace(run.partial(), interrupted=True)
     except BudgetSpent:
@@ -162,9 +158,9 @@ def infer(
 
 def _run_stages(run: InferenceRun) -> Inference:
     for stage in STAGES:
-        if stage.applies(run.problem) and (result := as_consequence(run) or stage.attempt(run)):
+        if stage.applies(run.problem) and (result := try_as_consequence(run) or stage.attempt(run)):
             return result
-    return as_consequence(run) or _give_up(run)
+    return try_as_consequence(run) or _give_up(run)
 
 
 def _give_up(run: InferenceRun) -> Inference:
@@ -177,8 +173,8 @@ def _give_up(run: InferenceRun) -> Inference:
     best = run.best or Inconclusive((), None)
     run.partial = lambda: best
     pause(Cost.FALLBACK)
-    if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
-        best = replace(best, apart=apart_from_reachable(system, refuted[0]))
+    if isinstance(best, Synthesised) and (refuted := list_refuted_steps(best)):
+        best = replace(best, apart=tell_apart_from_reachable(system, refuted[0]))
     for size in _UNBOUNDED_SIZES:
         with suppress(NotExplored):
             if trace := find_trace(run.problem.goal, small_instances(system, size), _UNBOUNDED_STATES).trace:

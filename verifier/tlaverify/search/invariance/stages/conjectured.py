@@ -9,16 +9,16 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.engine.turns import Cost, pause, seconds_spent, without_checkpoints
+from tlaverify.search.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.problem import Problem, with_wider_types
+from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.mined import SelectionProver, has_own_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -31,7 +31,7 @@ _MAX_WASTE: Final = 4.0
 """After so many nominal seconds without a proof, no goal of the model gets a second round."""
 
 
-def with_conjectures_first(run: InferenceRun) -> Synthesised | None:
+def try_conjectures_first(run: InferenceRun) -> Synthesised | None:
     """Go before the learners if these would be slow.  Otherwise they are as fast, and miss nothing."""
     problem, system = run.problem, run.problem.system
     with suppress(NotExplored):
@@ -39,17 +39,17 @@ def with_conjectures_first(run: InferenceRun) -> Synthesised | None:
         if is_consensus or has_own_lemmas(run):
             return None  # each has a stage of its own
     if run.is_large or len(problem.related) >= _MANY_GOALS:
-        return with_conjectures(run)
+        return try_conjectures(run)
     if any(find_uses(text, system) for text in (problem.searched, system.next)):
-        return with_conjectures(run)
+        return try_conjectures(run)
     if not _has_arithmetic(problem):
         return None
     pause(Cost.WRITTEN)
     mine = run.find_quick_mine()
-    return with_conjectures(run) if mine and (mine.conjectures.shifted or mine.conjectures.laws) else None
+    return try_conjectures(run) if mine and (mine.conjectures.shifted or mine.conjectures.laws) else None
 
 
-def with_conjectures(run: InferenceRun) -> Synthesised | None:
+def try_conjectures(run: InferenceRun) -> Synthesised | None:
     """Prove the goal with the conjectures that exclude its spliced counterexamples.  Raises Violated."""
     if run.has_conjectured:
         return None
@@ -78,10 +78,10 @@ def _prove_in_rounds(run: InferenceRun, problem: Problem, selection: FactSelecti
     """The easy goals of a model go first, because the others often need them as lemmas."""
     prover, shared = SelectionProver(run, problem, selection, deepest=Depth.PATIENT), run.shared
     for seconds in _SELECTION_SECONDS:
-        selection.seconds, began = seconds, seconds_spent()
-        with without_checkpoints():  # or several goals would select and prove the same lemmas side by side
+        selection.seconds, began = seconds, get_seconds_spent()
+        with suspend_checkpoints():  # or several goals would select and prove the same lemmas side by side
             found = prover.prove()
-        shared.conjecturing = 0.0 if found else shared.conjecturing + seconds_spent() - began
+        shared.conjecturing = 0.0 if found else shared.conjecturing + get_seconds_spent() - began
         if found or not selection.is_late:
             return found
         pause(Cost.WRITTEN)
@@ -96,10 +96,10 @@ def _choose_types(run: InferenceRun) -> Problem:
     typing, system = shared.typing or problem.typing, problem.system
     if typing.formula not in shared.open_types or shared.proved.find(typing.formula):
         return replace(problem, typing=typing)
-    wider = with_wider_types(problem, sets=True).typing
+    wider = widen_types(problem, sets=True).typing
     if run.is_large or len(problem.related) < _MANY_GOALS:
-        wider = wider.only(
-            dependencies_of(system).closure(variables_in(problem.searched, system.definitions))
+        wider = wider.restrict(
+            get_dependencies(system).reach(variables_in(problem.searched, system.definitions))
         )
     return replace(problem, typing=replace(wider, open=not shared.proved.find(wider.formula)))
 
@@ -127,7 +127,7 @@ def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:
     sets = [fold.range for _, fold in find_folds(texts, system) if fold.over == "set"]
     sets += (c.source for c in find_choices(texts, system) if not c.list_limits(system.definitions, ()))
     roots = (mine.paths.roots[variable] for variable in variables_in(conjunction(sets), system.definitions))
-    paths = (path for root in roots for path in root.descendants() if path.values)
+    paths = (path for root in roots for path in root.list_descendants() if path.values)
     return [
         p.quantify(Apply(IS_FINITE, (p.term,)))
         for p in paths

@@ -11,19 +11,24 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import BudgetSpent, Cost, at_most, pause
+from tlaverify.search.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.cells import INIT, NEXT, CellKey
-from tlaverify.search.infer.learn.written import true_definitions, written_predicates
+from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.selection import FactSelection, Mine
 from tlaverify.search.infer.mining.solved import solve_counterexample
-from tlaverify.search.infer.mining.walks import Walks, evidence, instances_at_numerals, larger_instances
-from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.mining.walks import (
+    Walks,
+    gather_evidence,
+    walk_larger_instances,
+    walk_to_numerals,
+)
+from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Inference, Synthesised, check_proof, is_open
 from tlaverify.search.invariance.shapes import Shapes
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.without_search import as_consequence, with_own_predicates
+from tlaverify.search.invariance.stages.without_search import try_as_consequence, try_own_predicates
 
 _NUMERAL_SECONDS: Final = 2.0
 """All goals of a model wait for these walks, and most models have no such bug."""
@@ -36,7 +41,7 @@ Each rejection takes about a second.
 """
 
 
-def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:
+def try_mining_first(run: InferenceRun) -> Inference | None:
     """Mine before the learner starts, if its circuits would be impossible, huge, or based on doubtful types.
 
     Otherwise the learner is better, because it misses no counterexample in a small instance.  So it is
@@ -52,8 +57,8 @@ def with_mined_lemmas_first(run: InferenceRun) -> Inference | None:
         or run.has_large_helpers
         or (run.is_large and (is_open or not typing.name))
     ):
-        found = with_own_predicates(run) if has_own_lemmas(run) else None
-        return found or with_mined_lemmas(run)
+        found = try_own_predicates(run) if has_own_lemmas(run) else None
+        return found or try_mining(run)
     return None
 
 
@@ -64,31 +69,34 @@ def has_own_lemmas(run: InferenceRun) -> bool:
     unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
     if len(unused) < _OWN_LEMMAS or len(problem.related) >= _OWN_LEMMAS:
         return False
-    return sum(term.op in unused for term in true_definitions(run.few().instances(problem))) >= _OWN_LEMMAS
+    return (
+        sum(term.op in unused for term in list_true_definitions(run.get_small_space().get_instances(problem)))
+        >= _OWN_LEMMAS
+    )
 
 
-def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:
+def try_mining(run: InferenceRun) -> Synthesised | None:
     """Select lemmas against spliced counterexamples, and let the prover check them.  Raises Violated."""
     if run.mined_with == len(run.shared.proved.lemmas):  # a second attempt needs new lemmas from other goals
         return None
     pause(Cost.WRITTEN)
     run.on_status("mining facts from random walks")
     run.mined_with = len(run.shared.proved.lemmas)
-    if (shapes := _shapes(run)) is None:
+    if (shapes := _find_shapes(run)) is None:
         return None
     for walks in shapes.mine.evidence:
         walks.check(run.problem.goal)
     if not shapes.mine.is_true(run.problem.searched):  # it has no value in some state
         return None
-    with_larger_constants(run)
-    if not shapes.is_complete and (found := _with_domains(run, shapes)) is not None:
+    refute_with_larger_constants(run)
+    if not shapes.is_complete and (found := _try_domains(run, shapes)) is not None:
         return found
     pause(Cost.SEARCH)
     shapes.complete()
-    return as_consequence(run) or _begin_selection(run, shapes).prove()
+    return try_as_consequence(run) or _begin_selection(run, shapes).prove()
 
 
-def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
+def _try_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
     """Prove a goal that seems inductive from the domains of its own functions.
 
     The types of the variables that it depends on can take ten times longer to prove.
@@ -103,19 +111,22 @@ def _with_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
     return _begin_selection(run, shared.domains[own]).prove_without_new_lemmas()
 
 
-def _shapes(run: InferenceRun) -> Shapes | None:
+def _find_shapes(run: InferenceRun) -> Shapes | None:
     """The shapes of the variables from which the goal's are computed; None if no instance can be explored."""
     problem, shared = run.problem, run.shared
-    read = dependencies_of(problem.system).closure(variables_in(problem.searched, problem.system.definitions))
+    read = get_dependencies(problem.system).reach(variables_in(problem.searched, problem.system.definitions))
     # The shapes of many more variables may take much longer than one's own.
     usable = (s for s in shared.shapes if read <= s.read and (s.is_complete or len(s.read) <= len(read) + 2))
     if known := max(usable, key=lambda shapes: shapes.is_complete, default=None):
         return known
     if shared.mine is None:
-        if not (walks := evidence(problem)):
+        if not (walks := gather_evidence(problem)):
             return None
         shared.mine = Mine(
-            walks, problem.related or (problem.searched,), written_predicates(problem), _larger(run)
+            walks,
+            problem.related or (problem.searched,),
+            list_written_predicates(problem),
+            _get_larger_walks(run),
         )
     shapes = Shapes(shared.mine, problem, read, shared.proved, shared.unproved)
     if shared.typing is not None:
@@ -127,7 +138,9 @@ def _shapes(run: InferenceRun) -> Shapes | None:
 def _begin_selection(run: InferenceRun, shapes: Shapes) -> SelectionProver:
     proved = run.shared.proved.statements
     selection = FactSelection(shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, proved)
-    return SelectionProver(run, replace(run.problem, typing=shapes.typing()), selection, shapes.unproved)
+    return SelectionProver(
+        run, replace(run.problem, typing=shapes.build_typing()), selection, shapes.unproved
+    )
 
 
 class SelectionProver:
@@ -155,7 +168,7 @@ class SelectionProver:
         for _ in range(_MAX_PROOFS):
             if not selection.complete():
                 return None
-            if (implied := as_consequence(self._run)) is not None:  # other goals have had turns meanwhile
+            if (implied := try_as_consequence(self._run)) is not None:  # other goals have had turns meanwhile
                 return implied
             found = self._check()
             if isinstance(found, Synthesised):
@@ -166,7 +179,7 @@ class SelectionProver:
 
     def prove_without_new_lemmas(self) -> Synthesised | None:
         goal = self._problem.searched
-        self._selection.require(goal, self._selection.unused_proved(goal))
+        self._selection.require(goal, self._selection.list_unused_proved(goal))
         found = self._check()
         return found if isinstance(found, Synthesised) else None
 
@@ -197,7 +210,7 @@ class SelectionProver:
     def _add_lemmas(self, target: Term, step: CellKey) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
         selection, action = self._selection, None if step.column == NEXT else step.column - 1
-        if proved := selection.unused_proved(target):
+        if proved := selection.list_unused_proved(target):
             selection.require(target, proved)
             return True
         before = selection.lemmas
@@ -231,27 +244,27 @@ class SelectionProver:
         return result
 
 
-def with_larger_constants(run: InferenceRun) -> None:
+def refute_with_larger_constants(run: InferenceRun) -> None:
     """Look for a violation with larger constants, which the user's model would miss.  Raises Violated."""
     pause(Cost.WRITTEN)
     run.on_status("simulating with larger constants")
-    for walks in _larger(run):
+    for walks in _get_larger_walks(run):
         walks.check(run.problem.goal)
 
 
-def with_constants_from_numerals(run: InferenceRun) -> None:
-    """Like ``with_larger_constants``.  It comes before the learners, whose circuits cannot count so far."""
+def refute_at_numerals(run: InferenceRun) -> None:
+    """Like ``refute_with_larger_constants``, but before the learners, whose circuits cannot count so far."""
     if run.shared.at_numerals is None:
         run.shared.at_numerals = []
         # This limit ends only the walks.  If the whole budget is spent, the next pause says so again.
-        with suppress(BudgetSpent), at_most(run.budget * _NUMERAL_SECONDS):
-            for walks in instances_at_numerals(run.problem):
+        with suppress(BudgetSpent), limit_seconds(run.budget * _NUMERAL_SECONDS):
+            for walks in walk_to_numerals(run.problem):
                 run.shared.at_numerals.append(walks)
     for walks in run.shared.at_numerals:
         walks.check(run.problem.goal)
 
 
-def _larger(run: InferenceRun) -> list[Walks]:
+def _get_larger_walks(run: InferenceRun) -> list[Walks]:
     if run.shared.larger is None:
-        run.shared.larger = list(larger_instances(run.problem))
+        run.shared.larger = list(walk_larger_instances(run.problem))
     return run.shared.larger

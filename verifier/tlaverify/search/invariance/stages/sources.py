@@ -34,7 +34,7 @@ def _propose_hints(run: InferenceRun) -> Sequence[Term]:
 LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, Depth.THOROUGH),)
 
 
-def with_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
+def try_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
     """Try the predicates of one source after the other."""
     for source in LEMMA_SOURCES:
         if predicates := source.propose(run):

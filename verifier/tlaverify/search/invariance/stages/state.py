@@ -13,14 +13,14 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.graph.facts.helpers import is_large, large_helpers
+from tlaverify.search.graph.facts.helpers import find_large_helpers, is_large
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.learn.written import written_predicates
+from tlaverify.search.infer.learn.written import list_written_predicates
 from tlaverify.search.infer.mining.selection import Mine
-from tlaverify.search.infer.mining.walks import Walks, evidence
+from tlaverify.search.infer.mining.walks import Walks, gather_evidence
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
@@ -78,7 +78,7 @@ class SharedState:
         if len(typing.types) == len(proof.problem.system.variables) and self.proved.find(typing.formula):
             self.typing = self.typing or typing
 
-    def space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
+    def get_space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
         """The instances, circuits and atoms for the problem's variables and types."""
         if not strategy.shared:
             return SynthesisSpace(problem, strategy)
@@ -89,7 +89,7 @@ class SharedState:
             self._spaces[key] = SynthesisSpace(problem, strategy)
         return self._spaces[key]
 
-    def cone(self, problem: Problem) -> Problem:
+    def reduce_to_cone(self, problem: Problem) -> Problem:
         """The problem without the variables that cannot influence its goal."""
         typing = problem.typing
         system = without_unread(problem.system, (problem.goal, *problem.additions.hints, *problem.steps))
@@ -97,12 +97,12 @@ class SharedState:
             return problem
         read, key = set(system.variables), (system.variables, typing.formula)
         if key not in self._cones:
-            types = typing.only(read).types
+            types = typing.restrict(read).types
             if not typing.name and (sampled := read_typing(system, types)):  # unread variables hid states
                 types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
             frozen = tuple(f for f in typing.frozen if read.issuperset(variables_in(f, system.definitions)))
             missing = None if read <= types.keys() else typing.missing
-            reduced = typing.only(()).with_types(types).with_frozen(frozen)
+            reduced = typing.restrict(()).with_types(types).with_frozen(frozen)
             self._cones[key] = system, replace(reduced, missing=missing)
         system, reduced = self._cones[key]
         related = tuple(g for g in problem.related if read.issuperset(variables_in(g, system.definitions)))
@@ -116,7 +116,7 @@ class InferenceRun:
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     mined_with  the number of proved lemmas when mining was last tried; None if it was not.
-    given_types  the original types, if the stage ``with_other_types`` has yet to try to repair them.
+    given_types  the original types, if the stage ``try_other_types`` has yet to try to repair them.
     unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
@@ -160,19 +160,19 @@ class InferenceRun:
     def find_quick_mine(self) -> Mine | None:
         """None if no instance can be explored."""
         problem, shared = self.problem, self.shared
-        if shared.quick_mine is None and (walks := evidence(problem, _QUICK_SHARE)):
+        if shared.quick_mine is None and (walks := gather_evidence(problem, _QUICK_SHARE)):
             shared.quick_mine = Mine(
-                walks, problem.related or (problem.searched,), written_predicates(problem), ()
+                walks, problem.related or (problem.searched,), list_written_predicates(problem), ()
             )
         return shared.quick_mine
 
-    def few(self) -> SynthesisSpace:
+    def get_small_space(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""
-        return self.shared.space(self.problem, STRATEGIES["own-predicates"])
+        return self.shared.get_space(self.problem, STRATEGIES["own-predicates"])
 
     @property
     def has_large_helpers(self) -> bool:
-        return bool(large_helpers(self.problem.system, self.problem.related or (self.problem.goal,)))
+        return bool(find_large_helpers(self.problem.system, self.problem.related or (self.problem.goal,)))
 
     @cached_property
     def variants(self) -> tuple[Problem, ...]:
@@ -180,5 +180,5 @@ class InferenceRun:
 
         An unread variable multiplies the states and the atoms, but some invariants need a history variable.
         """
-        cone = self.shared.cone(self.problem)
+        cone = self.shared.reduce_to_cone(self.problem)
         return (cone,) if cone is self.problem else (cone, self.problem)

@@ -8,7 +8,7 @@ from tlaverify.search.invariance.outcome import Synthesised, try_proof
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 
-def with_proved_lemmas(run: InferenceRun) -> Synthesised | None:
+def try_proved_lemmas(run: InferenceRun) -> Synthesised | None:
     """Let the steps assume everything that is proved. This needs no circuit."""
     pause(Cost.PROOF)
     model = run.shared.proved
@@ -16,5 +16,5 @@ def with_proved_lemmas(run: InferenceRun) -> Synthesised | None:
         return None
     formulas = [model.graph.rows[name].formula for name in names]
     return try_proof(
-        model.propose_predicates(model.with_proved_types(run.problem, names), formulas), Depth.PATIENT
+        model.propose_predicates(model.use_proved_types(run.problem, names), formulas), Depth.PATIENT
     )

@@ -8,12 +8,12 @@ from typing import Final
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import breaking_step
-from tlaverify.search.engine.turns import without_checkpoints
+from tlaverify.search.engine.turns import suspend_checkpoints
 from tlaverify.search.graph.cells import INIT, NEXT
 from tlaverify.search.infer.mining.selection import TRIES
 from tlaverify.search.infer.mining.splicing import Splicer
-from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.invariance.apart import apart
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.invariance.apart import tell_apart
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import Inconclusive
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -27,7 +27,7 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     model, problem = run.shared.proved, run.problem
     own = set(variables_in(problem.stated, problem.system.definitions))
     known = [f for f in model.statements if own.intersection(variables_in(f, problem.system.definitions))]
-    with without_checkpoints():
+    with suspend_checkpoints():
         step = found.open
         if step is None or not step.way.actions:
             step = _splice_open_step(run, [*known, *(lemma.formula for lemma in found.lemmas)]) or step
@@ -47,19 +47,19 @@ def _splice_open_step(run: InferenceRun, lemmas: list[Term]) -> OpenStep | None:
         return None
     splicer, goal = Splicer(mine.evidence), problem.goal
     invariant = [goal, problem.typing.formula, *lemmas]
-    actions = splicer.actions_on(goal)
-    states = splicer.splice(invariant, splicer.causes(goal, actions), TRIES // 2)
+    actions = splicer.list_actions_on(goal)
+    states = splicer.splice(invariant, splicer.find_causes(goal, actions), TRIES // 2)
     for action in actions:
-        if not (broken := splicer.counterexamples(goal, states, action)):
+        if not (broken := splicer.find_counterexamples(goal, states, action)):
             continue
         smallest = min(broken, key=lambda spliced: len(repr(spliced.state)))
         if way := breaking_step(goal, smallest.walks.instance, smallest.state):
             known = (
                 dict(zip(problem.system.variables, state, strict=True)) for state in smallest.walks.states
             )
-            causes = splicer.causes(goal, [action])
+            causes = splicer.find_causes(goal, [action])
             values = {variable: value for variable, value in way.states[0].items() if variable in causes}
-            return OpenStep(way, "", way.actions[0].name, apart(values, known, complete=False))
+            return OpenStep(way, "", way.actions[0].name, tell_apart(values, known, complete=False))
     return None
 
 
@@ -77,7 +77,7 @@ def _describe_failed_cell(run: InferenceRun) -> str:
     if run.shared.open_types and not model.graph.rows:
         return "its types are not known to be inductive"
     own = set(variables_in(problem.stated, problem.system.definitions))
-    assigned = dependencies_of(problem.system).assigned
+    assigned = get_dependencies(problem.system).assigned
     names = list(
         dict.fromkeys(action.name for action in problem.system.actions if own & assigned[action.closed])
     )

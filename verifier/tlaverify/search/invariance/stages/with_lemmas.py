@@ -16,20 +16,20 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, search_instance
-from tlaverify.search.engine.turns import Cost, note_progress, pause, share_left
+from tlaverify.search.engine.turns import Cost, get_share_left, note_progress, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.statement import statement
-from tlaverify.search.infer.clauses.without_numbers import readable
+from tlaverify.search.infer.clauses.statement import state_lemma
+from tlaverify.search.infer.clauses.without_numbers import make_readable
 from tlaverify.search.infer.cti.refusal import NotSearched
-from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
+from tlaverify.search.infer.grammar.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_action
-from tlaverify.search.infer.learn.reasons import reasons
+from tlaverify.search.infer.learn.reasons import find_reasons
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
-from tlaverify.search.infer.premises.assumptions import false_without
-from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.infer.problem.problem import Problem, with_wider_types
+from tlaverify.search.infer.premises.assumptions import refute_without_assumptions
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.open_step import open_step
@@ -73,7 +73,11 @@ def take_turn(
             if key not in run.syntheses and variant not in run.closed:
                 run.syntheses[key] = None
                 run.syntheses[key] = _start(run, strategy, run.variants[variant])
-                if run.syntheses[key] and strategy.reported and (missing := list(false_without(run.problem))):
+                if (
+                    run.syntheses[key]
+                    and strategy.reported
+                    and (missing := list(refute_without_assumptions(run.problem)))
+                ):
                     return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
             if (synthesis := run.syntheses.get(key)) is None or is_late():
                 continue
@@ -83,7 +87,7 @@ def take_turn(
             run.syntheses[key] = None
             result = complete(run, _refine(run, synthesis, result))
         except Violated as violated:
-            if trace := _in_whole_system(run.problem, violated.trace):
+            if trace := _extend_trace(run.problem, violated.trace):
                 raise Violated(trace) from None
             run.closed.add(variant)
             run.syntheses[key] = None
@@ -111,17 +115,17 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
     if strategy.announcement:
         run.on_stage(strategy.announcement)
     if run.widened:
-        problem = with_wider_types(problem, sets=strategy.sizes.sequences)
+        problem = widen_types(problem, sets=strategy.sizes.sequences)
     run.on_status("exploring small instances")
-    return _synthesis(run, problem, strategy)
+    return _make_synthesis(run, problem, strategy)
 
 
-def _synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
-    space = run.shared.space(problem, strategy)
+def _make_synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
+    space = run.shared.get_space(problem, strategy)
     return Synthesis(problem, strategy, run.budget, run.on_stage, space, proved=run.shared.proved.lemmas)
 
 
-def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
+def _extend_trace(problem: Problem, trace: Trace) -> Trace | None:
     """Extend a trace by the unread variables. Returns None if the whole system has no such behaviour."""
     reduced, variables = trace.instance, problem.system.variables
     if reduced.system.variables == variables:
@@ -139,12 +143,12 @@ def _refine(
 ) -> Synthesised | Inconclusive:
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
-        if not isinstance(result, Synthesised) or not (refuted := refuted_steps(result)):
+        if not isinstance(result, Synthesised) or not (refuted := list_refuted_steps(result)):
             break
         problem = synthesis.problem
-        wider = problem.typing.wider(problem.system.definitions, below=True)
+        wider = problem.typing.widen(problem.system.definitions, below=True)
         if result.checked.proof.loses_types and wider != problem.typing:
-            synthesis = _synthesis(run, replace(problem, typing=wider), synthesis.strategy)
+            synthesis = _make_synthesis(run, replace(problem, typing=wider), synthesis.strategy)
         elif not any(map(synthesis.add_instance, refuted)):
             break
         run.on_stage("a step of the proof fails with other values: the search continues")
@@ -152,7 +156,7 @@ def _refine(
     return result
 
 
-def refuted_steps(result: Synthesised) -> list[Counterexample]:
+def list_refuted_steps(result: Synthesised) -> list[Counterexample]:
     """The prover's counterexamples to consecution."""
     verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
     refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
@@ -188,31 +192,31 @@ def search_and_prove(
         synthesis.state,
     )
     samples = [o.sample for o in synthesis.oracles]
-    families = facts_of_operators(samples, problem.typing.types)
-    families |= facts_of_families(samples) if strategy.quorum_facts else {}
+    families = guess_family_operator_facts(samples, problem.typing.types)
+    families |= guess_family_facts(samples) if strategy.quorum_facts else {}
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
     # If instances have many states, the tests in further ones take longer than the prover's other passes.
     depth = Depth.PATIENT if all(sample.complete for sample in samples) else Depth.THOROUGH
 
-    def lost_type() -> bool:
+    def has_lost_type() -> bool:
         """Whether a type needs lemmas that only a later strategy can find."""
         return not strategy.reported and problem.typing.open and len(state.types) < len(problem.typing.types)
 
     def is_proved(graph: LemmaProposal) -> bool:
-        return lost_type() or not _attempt(run, synthesis, graph, depth).graph.list_open_cells()
+        return has_lost_type() or not _attempt(run, synthesis, graph, depth).graph.list_open_cells()
 
     def report() -> None:
         run.on_status(
-            f"looking for lemmas: {len(state.lemmas)} so far, {share_left():.0%} of the budget left"
+            f"looking for lemmas: {len(state.lemmas)} so far, {get_share_left():.0%} of the budget left"
         )
 
-    def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
+    def make_inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
         proof = _propose(run, synthesis, LemmaProposal(tuple(lemmas), {}))
         names = {lemma: conjunct.name for lemma, conjunct in proof.lemmas.items()}
         step = open_step(synthesis.last, names, problem.goal) if synthesis.last else None
         return Inconclusive(tuple(proof.lemmas.values()), step, spent=spent, proof=proof)
 
-    run.partial = lambda: inconclusive(state.lemmas)
+    run.partial = lambda: make_inconclusive(state.lemmas)
     pauses = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))  # for the other goals
     limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
     graph: LemmaProposal | Stop = Stop.PAUSED
@@ -228,8 +232,8 @@ def search_and_prove(
     if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
         return None
     if isinstance(graph, Stop):
-        return inconclusive(state.lemmas, synthesis.budget if graph is Stop.BUDGET_SPENT else 0)
-    if lost_type():
+        return make_inconclusive(state.lemmas, synthesis.budget if graph is Stop.BUDGET_SPENT else 0)
+    if has_lost_type():
         return None
     if by_action:
         graph = replace(split_by_action(synthesis.oracles, graph), families=families)
@@ -243,7 +247,7 @@ def _propose(
     typing = typing or _choose_types(run, synthesis, graph)
     problem = replace(synthesis.problem, system=run.problem.system, typing=typing)
     return run.shared.proved.propose(
-        problem, graph, restate=lambda f: readable(f, partial(_holds, synthesis))
+        problem, graph, restate=lambda f: make_readable(f, partial(_holds, synthesis))
     )
 
 
@@ -254,9 +258,9 @@ def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal)
         return proved
     if not typing.open:
         return typing
-    stated = conjunction([synthesis.problem.stated, *typing.frozen, *map(statement, graph.lemmas)])
-    needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
-    shown, wider = synthesis.state.types, typing.wider(system.definitions, below=True).types
+    stated = conjunction([synthesis.problem.stated, *typing.frozen, *map(state_lemma, graph.lemmas)])
+    needed = get_dependencies(system).reach(variables_in(stated, system.definitions))
+    shown, wider = synthesis.state.types, typing.widen(system.definitions, below=True).types
     return typing.with_types(
         {v: t if v in shown else wider[v] for v, t in typing.types.items() if v in needed}
     )
@@ -264,7 +268,7 @@ def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal)
 
 def _holds(synthesis: Synthesis, predicate: Term) -> bool:
     """Whether the state predicate is true in the searched samples."""
-    return all(o.sample.always(predicate) for o in synthesis.oracles)
+    return all(o.sample.holds_always(predicate) for o in synthesis.oracles)
 
 
 def _attempt(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth) -> InvariantProof:
@@ -291,7 +295,7 @@ def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Syn
         _propose(run, synthesis, graph) if graph.by_action else _attempt(run, synthesis, graph, Depth.PATIENT)
     )
     run.partial = lambda: Inconclusive(tuple(proof.lemmas.values()), None, proof=proof)
-    why = tuple(reasons(synthesis.oracles, graph, proof.problem.goal))
+    why = tuple(find_reasons(synthesis.oracles, graph, proof.problem.goal))
     run.on_stage("proving it for constants of every size")
     note_progress()
     if proof.graph.list_open_cells():
@@ -304,7 +308,7 @@ def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Syn
     result = check_proof(proof)
     if not result.checked.unproved:
         return replace(result, reasons=why)
-    largest = synthesis.instances.extent([o.sample for o in synthesis.oracles])
+    largest = synthesis.instances.measure_extent([o.sample for o in synthesis.oracles])
     return replace(result, reasons=why, inductive=synthesis.is_inductive(graph), largest=largest)
 
 

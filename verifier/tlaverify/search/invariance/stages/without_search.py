@@ -21,12 +21,12 @@ from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.learn.written import true_definitions
-from tlaverify.search.infer.premises.conditional_types import conditional_types
-from tlaverify.search.infer.problem.dependencies import dependencies_of
-from tlaverify.search.infer.problem.problem import Problem, with_wider_types
-from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.invariance.few_states import few_states
+from tlaverify.search.infer.learn.written import list_true_definitions
+from tlaverify.search.infer.premises.conditional_types import guess_conditional_types
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.infer.problem.problem import Problem, widen_types
+from tlaverify.search.infer.problem.types import Typing, extract_typing
+from tlaverify.search.invariance.few_states import enumerate_states
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open, try_proof
 from tlaverify.search.invariance.proof import InvariantProof, ModelGraph
 from tlaverify.search.invariance.stages.sources import prove_with_predicates
@@ -39,13 +39,13 @@ _STATES_EFFORT: Final = Effort("", 0.9)
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
-def without_lemmas(run: InferenceRun) -> Synthesised | None:
+def try_without_lemmas(run: InferenceRun) -> Synthesised | None:
     """Prove the property with its types alone, which suffices for a third of all properties."""
     shared = run.shared
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
     types = problem.typing.formula
     # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
-    doubted = bool(shared.open_types or shared.proved.lemmas) and run.few().has_circuit
+    doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
     if (doubted and _has_cti(run, None)) or (types in shared.open_types and not shared.proved.find(types)):
         return None
     proof = shared.proved.propose(problem)
@@ -55,12 +55,12 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
     return found
 
 
-def with_fewer_types(run: InferenceRun) -> Synthesised | None:
+def try_fewer_types(run: InferenceRun) -> Synthesised | None:
     """Prove the property without the types that are not inductive, and prepare the types for the learner."""
     problem, shared = run.problem, run.shared
     types = problem.typing.formula
     is_open_type = types in shared.open_types and not shared.proved.find(types)
-    if is_open_type and (own := _with_own_types(run)) is not None:
+    if is_open_type and (own := _try_own_types(run)) is not None:
         return own
     pause(Cost.WRITTEN)
     escaping, run.given_types = [], problem.typing
@@ -72,14 +72,14 @@ def with_fewer_types(run: InferenceRun) -> Synthesised | None:
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
     at_once = len(problem.related) < 2
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        return with_other_types(run, Cost.PROOF)
-    wider = with_wider_types(run.problem)
+        return try_other_types(run, Cost.PROOF)
+    wider = widen_types(run.problem)
     if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
         run.problem, run.widened = wider, True
     return None
 
 
-def as_consequence(run: InferenceRun) -> Synthesised | None:
+def try_as_consequence(run: InferenceRun) -> Synthesised | None:
     """Prove that the proved conjuncts imply the goal.  This needs no action, so it is the cheapest proof."""
     if run.problem.steps:
         return None
@@ -118,17 +118,17 @@ def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
 def _derive(run: InferenceRun, names: Sequence[str]) -> InvariantProof | None:
     model = run.shared.proved
     formulas = [model.graph.rows[name].formula for name in names]
-    return model.propose_consequence(model.with_proved_types(run.problem, names), formulas, Depth.GLANCE)
+    return model.propose_consequence(model.use_proved_types(run.problem, names), formulas, Depth.GLANCE)
 
 
-def _with_own_types(run: InferenceRun) -> Synthesised | None:
+def _try_own_types(run: InferenceRun) -> Synthesised | None:
     """Prove the goal with the types of its variables and their sources, of its variables, or with none."""
     problem, failed = run.problem, run.shared.open_types
     if _has_cti(run, None):
         return None
     own = variables_in(problem.stated, problem.system.definitions)
-    for variables in (dependencies_of(problem.system).closure(own), own, ()):
-        typing = problem.typing.only(variables)
+    for variables in (get_dependencies(problem.system).reach(own), own, ()):
+        typing = problem.typing.restrict(variables)
         if typing.types != problem.typing.types and typing.formula not in failed:
             proof = run.shared.proved.propose(replace(problem, typing=typing))
             if found := try_proof(proof, Depth.GLANCE):
@@ -139,7 +139,7 @@ def _with_own_types(run: InferenceRun) -> Synthesised | None:
     return None
 
 
-def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesised | None:
+def try_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesised | None:
     """Prove the property without lemmas, but with more effort, conditional types or weaker types."""
     if run.given_types is None or _has_cti(run, None):
         return None
@@ -150,7 +150,7 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesis
     if (found := try_proof(proof, Depth.THOROUGH)) or not proof.loses_types:
         return found
     pause(Cost.FALLBACK)
-    for typing in _conditional_types(run, problem):
+    for typing in _propose_conditional_types(run, problem):
         found = try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH)
         if found or typing.types == problem.typing.types:  # the learners can use these types
             run.problem = replace(problem, typing=typing)
@@ -164,23 +164,23 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesis
 def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
     """Whether the goal or a type has a CTI in the smallest instance; None if there is no circuit."""
     problem = run.problem
-    space = run.shared.space(problem, _STRATEGY)
+    space = run.shared.get_space(problem, _STRATEGY)
     with suppress(NotExplored, *TOO_LARGE):
-        if problem.typing.missing is None and (sample := space.instances(problem).smallest()):
-            return has_cti([space.oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
+        if problem.typing.missing is None and (sample := space.get_instances(problem).sample_smallest()):
+            return has_cti([space.get_oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
     return None
 
 
-def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
+def _propose_conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
     """Yield type invariants that conditional types make inductive: for all variables, then for the goal's."""
     whole = problem.typing
     try:
-        sample = run.shared.space(problem, _STRATEGY).instances(problem).smallest()
+        sample = run.shared.get_space(problem, _STRATEGY).get_instances(problem).sample_smallest()
     except NotExplored:
         return
-    needed = whole.only(variables_in(problem.stated, problem.system.definitions))
+    needed = whole.restrict(variables_in(problem.stated, problem.system.definitions))
     for typing in (whole,) if needed.types == whole.types else (whole, needed):
-        facts = [] if sample is None else list(conditional_types(typing, sample))
+        facts = [] if sample is None else list(guess_conditional_types(typing, sample))
         while facts:
             lost = find_unpreserved(run.shared.proved, problem, [typing.formula, *facts])
             if not lost:
@@ -190,11 +190,11 @@ def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
             facts = [fact for fact in facts if fact not in lost]
 
 
-def by_enumeration(run: InferenceRun) -> Synthesised | None:
+def try_enumeration(run: InferenceRun) -> Synthesised | None:
     """If there are few reachable states, prove that their disjunction is inductive."""
     run.on_status("looking at each state")
     problem = run.small or run.problem
-    if not (states := few_states(problem)):
+    if not (states := enumerate_states(problem)):
         return None
     pause(Cost.PROOF)
     model = ModelGraph(problem.system, run.checker)  # ``small`` has a system of its own
@@ -202,10 +202,13 @@ def by_enumeration(run: InferenceRun) -> Synthesised | None:
     proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
     plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), helpers=Helpers.EXPANDED)
     scope, steps = proof.scope, []
-    by_next = scope.cite(plan, (), scope.definitions([problem.system.next]), is_action=True)
+    by_next = scope.cite(plan, (), scope.list_definitions([problem.system.next]), is_action=True)
     for number, (state, successors) in enumerate(states.items(), 1):
         case = CellProof(
-            scope.operand(successors), (scope.operand(state),), proof.outline.system.next, proof=by_next
+            scope.print_operand(successors),
+            (scope.print_operand(state),),
+            proof.outline.system.next,
+            proof=by_next,
         )
         steps.append(case.as_step(str(number)))
     draft = join_steps(steps, [every.name], level=2)
@@ -214,18 +217,18 @@ def by_enumeration(run: InferenceRun) -> Synthesised | None:
     return found and replace(found, states=len(states))
 
 
-def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
+def try_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
     """Select an invariant among the module's predicates, by SAT or else by the prover."""
     pause(Cost.WRITTEN)
     run.on_status("trying the module's own predicates")
-    problem, space = run.problem, run.few()
-    if not (predicates := true_definitions(space.instances(problem))):
+    problem, space = run.problem, run.get_small_space()
+    if not (predicates := list_true_definitions(space.get_instances(problem))):
         return None
-    own = next(filter(None, (typing_of(problem.system, p, "") for p in predicates)), None)
+    own = next(filter(None, (extract_typing(problem.system, p, "") for p in predicates)), None)
     typed = 0 if own is None or own.formula in predicates else len(own.types)
     if own is not None and not problem.typing.name and 0 < typed < len(problem.system.variables):
         run.unsearched = replace(problem, typing=own), predicates  # they state the other types in other words
-        found, run.unsearched = without_circuit(run), None
+        found, run.unsearched = try_without_circuit(run), None
         return found
     if problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
@@ -236,7 +239,7 @@ def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
     return None
 
 
-def without_circuit(run: InferenceRun) -> Synthesised | None:
+def try_without_circuit(run: InferenceRun) -> Synthesised | None:
     """Let the prover select among the module's predicates, if the SAT solver could not."""
     if run.unsearched is None:
         return None

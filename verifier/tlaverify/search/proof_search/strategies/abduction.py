@@ -31,9 +31,9 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.premise_selection import helpful_steps
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import Definitions, head_unfolded, is_recursive
+from tlaverify.search.proof_search.premise_selection import select_helpful_steps
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import Definitions, expose_head, is_recursive
 
 _MAX_CONDITIONS: Final = 12
 """The number of conditions that are tried.  Each costs a query."""
@@ -43,22 +43,22 @@ _MAX_TERMS: Final = 2_000
 """Expanding all definitions can give exponentially many subterms."""
 
 
-def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each condition that implies the goal as a lemma, unless the facts contradict the condition."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
         return
     other_cases = {h.statement for h in problem.obligation.hidden if h.name.startswith("<")}
-    other_cases -= {h.statement for h in helpful_steps(problem.obligation)}
+    other_cases -= {h.statement for h in select_helpful_steps(problem.obligation)}
     known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
     terms = islice(_walk_expanded([goal, *known], definitions), _MAX_TERMS)
-    found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
-    new = [c for c in found if c not in (goal, head_unfolded(goal, definitions), *known)]
+    found = dict.fromkeys(c for t in terms for c in _list_conditions(t, definitions) if not c.free)
+    new = [c for c in found if c not in (goal, expose_head(goal, definitions), *known)]
     conditions = new[:_MAX_CONDITIONS]
     helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
     possible = (c for c in helpful if not any(problem.follow([negation(c)])))
     for condition in islice(possible, _MAX_LEMMAS):
-        yield with_qed(problem.step(1, _for_all_values(condition, problem)))
+        yield add_qed(problem.write_step(1, _state_for_all_values(condition, problem)))
 
 
 def _walk_expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term]:
@@ -72,7 +72,7 @@ def _walk_expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term
             terms.extend(children(term))
 
 
-def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
+def _list_conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
     """The conditions on which the meaning of the term depends."""
     if is_builtin(term, "IF"):
         yield from (term.args[0], negation(term.args[0]))
@@ -88,12 +88,12 @@ def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
                 yield builtin("\\in", part, builtin("Nat"))
 
 
-def _for_all_values(condition: Term, problem: Subgoal) -> Term:
+def _state_for_all_values(condition: Term, problem: Subgoal) -> Term:
     r"""Generalise ``C(x)`` with ``x \in Nat`` to ``\A k \in Nat : C(k)``, as induction requires."""
     definitions = problem.obligation.definitions
     variables = variables_in(condition, definitions)
     if len(variables) != 1 or not all(problem.follow([builtin("\\in", ref(variables[0]), builtin("Nat"))])):
         return condition
-    value = fresh(problem.free("k"))
+    value = fresh(problem.pick_name("k"))
     body = replace_terms(condition, {ref(variables[0]): ref(value)})
     return bind(Binder.FORALL, (Bound(value, builtin("Nat")),), body)

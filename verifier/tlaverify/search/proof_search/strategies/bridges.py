@@ -16,17 +16,21 @@ from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.inferred import InferredInvariants
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
-from tlaverify.search.proof_search.shapes import claim_of, fair_step, implication
-from tlaverify.search.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.shapes import build_implication, claim_of, state_fair_step
+from tlaverify.search.proof_search.strategies.liveness import (
+    leads_to_operands,
+    list_invariants,
+    read_liveness_claim,
+)
 
 _MAX_THEOREMS: Final = 4
 """Maximum number of theorems to chain. The latest theorems are preferred."""
 
 
-def bridges(problem: Subgoal) -> Iterator[StepsProof]:
+def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
     """Propose implications that link the goal and the proved leads-to properties into a chain."""
-    claim, stated = liveness_claim(problem), list(islice(_proved_leads_to(problem), _MAX_THEOREMS))
+    claim, stated = read_liveness_claim(problem), list(islice(_list_proved_leads_to(problem), _MAX_THEOREMS))
     if claim is None or not stated:
         return
     starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
@@ -38,27 +42,29 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     else:
         return
     # no step proves inferred types
-    known = invariants_at(replace(problem, inferred=InferredInvariants()), claim)
+    known = list_invariants(replace(problem, inferred=InferredInvariants()), claim)
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
-        theorem(implication((*known, a), b), f"<0>{n}"): (a, b) for n, (a, b) in enumerate(pairs) if holds[n]
+        theorem(build_implication((*known, a), b), f"<0>{n}"): (a, b)
+        for n, (a, b) in enumerate(pairs)
+        if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
         steps = (
             problem.prove_implication((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts
         )
-        yield with_qed(*number_steps([*steps]))
+        yield add_qed(*number_steps([*steps]))
 
 
 def _find_enabling_condition(goal: Term) -> Term | None:
     r"""Return the enabling condition E of a fairness goal, or of ``[]<>~E \/ []<>A`` in an INSTANCE."""
     if is_builtin_of(goal, ("WF_", "SF_")):
-        return builtin("ENABLED", fair_step(goal))
+        return builtin("ENABLED", state_fair_step(goal))
     ends = leads_to_operands(goal.args[0], "<>") if is_builtin(goal, "\\/") else None
     return None if ends is None else ends[0]
 
 
-def _proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
+def _list_proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
     definitions = problem.obligation.definitions
     for fact in reversed(problem.facts):

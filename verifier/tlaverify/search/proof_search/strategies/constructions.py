@@ -34,10 +34,15 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-from tlaverify.search.proof_search.constructions import BuildingBlocks, SearchSpace, building_blocks, space_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.constructions import (
+    BuildingBlocks,
+    SearchSpace,
+    collect_building_blocks,
+    find_space,
+)
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import LONG
-from tlaverify.search.proof_search.shapes import existential, head_unfolded
+from tlaverify.search.proof_search.shapes import expose_head, match_existential
 
 _MAX_CANDIDATES: Final = 8
 """The largest number of sets or functions that are tried for one variable.
@@ -60,23 +65,23 @@ class _Target:
     goal: bool
 
 
-def constructions(problem: Subgoal) -> Iterator[StepsProof]:
+def try_constructions(problem: Subgoal) -> Iterator[StepsProof]:
     """Construct a witness for an existential goal, or an instance of a universal fact."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
         return
-    places = [*_in_goal(problem, problem.obligation.goal), *_in_facts(problem)]
+    places = [*_find_in_goal(problem, problem.obligation.goal), *_find_in_facts(problem)]
     if not places:
         return
-    material = building_blocks(problem.obligation)
+    material = collect_building_blocks(problem.obligation)
     for place in places:
-        peers = _known_members(problem, place)
+        peers = _list_known_members(problem, place)
         yield from _define_witness(
             problem, place, replace(material, functions=peers) if len(peers) > 1 else material
         )
 
 
-def _known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
+def _list_known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
     """Return the functions that are known to be in the domain of the existential goal."""
     wanted, *_ = conjuncts(place.formula)
     if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
@@ -86,7 +91,7 @@ def _known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
 
 
 def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) -> Iterator[StepsProof]:
-    values = list(islice(dict.fromkeys(material.members(place.space)), _MAX_CANDIDATES))
+    values = list(islice(dict.fromkeys(material.construct_members(place.space)), _MAX_CANDIDATES))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     goal = problem.obligation.goal
     queries = formulas if place.goal else [builtin("=>", s, goal) for s in formulas]
@@ -97,68 +102,68 @@ def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) 
     if found is None:
         return
     if place.space.to is not None:
-        name = problem.free("h")
+        name = problem.pick_name("h")
     else:
-        name = problem.free("s" if place.space.sequences else "D")
+        name = problem.pick_name("s" if place.space.sequences else "D")
     named = substitute(place.formula, {place.variable: ref(Symbol(name, Kind.CONSTANT, scope="draft"))})
-    steps = (problem.step(n, part) for n, part in enumerate(conjuncts(named), 1))
-    yield with_qed(problem.define(name, found), *steps)
+    steps = (problem.write_step(n, part) for n, part in enumerate(conjuncts(named), 1))
+    yield add_qed(problem.define(name, found), *steps)
 
 
-def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:
+def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:
     r"""Find the variable of an existential goal.
 
     The quantifier may be inside a set filter, or under another ``\E`` that has a known witness.
     """
     definitions = problem.obligation.definitions
-    if (shown := existential(goal, definitions)) is None:
+    if (shown := match_existential(goal, definitions)) is None:
         whole = unfold_head(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
         if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
-            yield from _in_goal(problem, instantiate(whole, goal.args[:1]))
+            yield from _find_in_goal(problem, instantiate(whole, goal.args[:1]))
         return
     (bound,), body = open_bind(shown)
-    if (space := _space(bound, body, definitions)) is not None:
+    if (space := _find_space(bound, body, definitions)) is not None:
         inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
         holds = () if is_builtin(body, "TRUE") else (body,)
         yield _Target(bound.symbol, space, conjunction((*inside, *holds)), True)
         return
     known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
     for element in islice(known, 1):
-        yield from _in_goal(problem, instantiate(shown, (element,)))
+        yield from _find_in_goal(problem, instantiate(shown, (element,)))
 
 
-def _in_facts(problem: Subgoal) -> Iterator[_Target]:
+def _find_in_facts(problem: Subgoal) -> Iterator[_Target]:
     """Find the variables of facts that quantify universally over sets or functions."""
     definitions = problem.obligation.definitions
     for fact in (part for known in problem.known for part in all_conjuncts(known, definitions)):
-        shown = head_unfolded(fact, definitions)
+        shown = expose_head(fact, definitions)
         if is_builtin(shown, "\\subseteq"):
-            space = space_of(shown.args[0], definitions)
+            space = find_space(shown.args[0], definitions)
             if space is not None:
                 variable = fresh("A")
                 yield _Target(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
         elif isinstance(shown, Bind) and shown.binder is Binder.FORALL and len(shown.bounds) == 1:
             (bound,), body = open_bind(shown)
-            space = _space(bound, body, definitions)
+            space = _find_space(bound, body, definitions)
             if space is not None:
                 yield _Target(bound.symbol, space, body, False)
 
 
-def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+def _find_space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The space of a bound variable; without a domain, that of a condition ``x \\in [S -> T]`` or test."""
     if bound.domain is not None:
-        return space_of(bound.domain, definitions)
+        return find_space(bound.domain, definitions)
     own = ref(bound.symbol)
     for part in all_conjuncts(body, definitions):
         if is_builtin(part, "\\in") and part.args[0] == own:
-            return space_of(part.args[1], definitions)
+            return find_space(part.args[1], definitions)
     inside = (
         t.args[1] for t in subterms(body) if is_builtin(t, "\\in") and t.args[0] == own and not t.args[1].free
     )
     return next((SearchSpace(s) for s in inside), None)
 
 
-def picks(problem: Subgoal) -> Iterator[StepsProof]:
+def try_picks(problem: Subgoal) -> Iterator[StepsProof]:
     """PICK the sets and functions that the facts say exist, as material for further constructions."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
@@ -167,26 +172,26 @@ def picks(problem: Subgoal) -> Iterator[StepsProof]:
     names: list[str] = []
     for fact in problem.known:
         finite = isinstance(fact, Apply) and fact.op.name == "IsFiniteSet"  # its enumeration is of no use
-        if finite or (shown := existential(fact, definitions)) is None:
+        if finite or (shown := match_existential(fact, definitions)) is None:
             continue
         (bound,) = shown.bounds
-        if bound.domain is None or space_of(bound.domain, definitions) is None:
+        if bound.domain is None or find_space(bound.domain, definitions) is None:
             continue
         inside = builtin("\\in", ref(bound.symbol), bound.domain)
         if not any(_matches(inside, bound.symbol, other) for other in problem.known):
             names.append(
-                _fresh_name(bound.symbol.name.split("$")[0], lambda n: n in names or problem.taken(n))
+                _pick_fresh_name(bound.symbol.name.split("$")[0], lambda n: n in names or problem.is_taken(n))
             )
             steps.append(problem.pick(shown, names[-1:]))
     if steps:
-        yield with_qed(*steps)
+        yield add_qed(*steps)
 
 
 def _matches(inside: Term, variable: Symbol, fact: Term) -> bool:
     return match(inside, fact, frozenset((variable,)), {}) is not None
 
 
-def _fresh_name(name: str, taken: Callable[[str], bool]) -> str:
+def _pick_fresh_name(name: str, taken: Callable[[str], bool]) -> str:
     """A free name: one of the next letters (``g`` after ``f``), or a longer name with a number."""
     following = [chr(ord(name) + n) for n in range(4)] if len(name) == 1 else []
     numbered = (f"{name}{n or ''}" for n in count())

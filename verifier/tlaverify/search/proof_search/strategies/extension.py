@@ -29,24 +29,24 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import head_unfolded
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import expose_head
 
 
-def extensionality(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_extensionality(problem: Subgoal) -> Iterator[StepsProof]:
     """Reduce an equality to two inclusions, or to equal lengths or domains and equal elements."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
         return
-    shown = head_unfolded(obligation.goal, obligation.definitions)
+    shown = expose_head(obligation.goal, obligation.definitions)
     if not is_builtin(shown, "="):
         return
     a, b = shown.args
     if any(_is_set(unfold_head(t, obligation.definitions)) for t in (a, b)):
         both = (builtin("\\subseteq", a, b), builtin("\\subseteq", b, a))
-        yield with_qed(*(problem.step(n, part) for n, part in enumerate(both, 1)))
+        yield add_qed(*(problem.write_step(n, part) for n, part in enumerate(both, 1)))
         return
-    index = Symbol(problem.free("i"), Kind.CONSTANT, scope="draft")
+    index = Symbol(problem.pick_name("i"), Kind.CONSTANT, scope="draft")
     same = builtin("=", *(builtin("APPLY", t, ref(index)) for t in (a, b)))
     ways = [
         (builtin("=", builtin("Len", a), builtin("Len", b)), builtin("..", Num(1), builtin("Len", a))),
@@ -60,11 +60,13 @@ def extensionality(problem: Subgoal) -> Iterator[StepsProof]:
     ]
     for (size, domain), enough in zip(ways, problem.follow(queries), strict=True):
         if enough:
-            yield with_qed(problem.step(1, size), problem.step(2, Sequent((New(index, domain),), same)))
+            yield add_qed(
+                problem.write_step(1, size), problem.write_step(2, Sequent((New(index, domain),), same))
+            )
             return
 
 
-def concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
+def state_concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
     r"""If a formula mentions ``s \o t``, state that ``(s \o t)[Len(s) + i] = t[i]``."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
@@ -83,7 +85,7 @@ def concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
         if s.args[1] == e.args[0]
     ]
     if steps:
-        yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
+        yield add_qed(*(problem.write_step(n, t) for n, t in enumerate(steps, 1)))
 
 
 def _is_set(term: Term) -> bool:

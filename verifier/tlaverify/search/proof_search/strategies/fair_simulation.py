@@ -10,25 +10,29 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
-from tlaverify.search.proof_search.shapes import fair_step
-from tlaverify.search.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
-from tlaverify.search.proof_search.strategies.strengthen import with_primed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.shapes import state_fair_step
+from tlaverify.search.proof_search.strategies.liveness import (
+    list_fairness,
+    list_invariants,
+    read_liveness_claim,
+)
+from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
-def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """For the goal ``Spec => WF_w(B)`` or ``SF_w(B)``, try each fair action of the specification."""
-    claim = liveness_claim(problem)
+    claim = read_liveness_claim(problem)
     if claim is None or not is_builtin_of(wanted := claim.other[0], ("WF_", "SF_")):
         return
-    abstract, known = fair_step(wanted), invariants_at(problem, claim)
-    for fair in fairness(problem, claim):
+    abstract, known = state_fair_step(wanted), list_invariants(problem, claim)
+    for fair in list_fairness(problem, claim):
         if is_builtin(wanted, "SF_") and not is_builtin(fair.formula, "SF_"):
             continue
-        step = fair_step(fair.formula)
-        taken = problem.prove_implication((step,), (*claim.steps, *with_primed(known)), abstract)
+        step = state_fair_step(fair.formula)
+        taken = problem.prove_implication((step,), (*claim.steps, *add_primed(known)), abstract)
         if taken.is_proved:
             enabled = problem.prove_implication(
                 (builtin("ENABLED", abstract),), known, builtin("ENABLED", step)
             )
-            yield with_qed(*number_steps([*([fair.follows] if fair.follows else []), taken, enabled]))
+            yield add_qed(*number_steps([*([fair.follows] if fair.follows else []), taken, enabled]))

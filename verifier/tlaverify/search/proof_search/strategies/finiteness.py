@@ -33,23 +33,23 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import Definitions
 
 _MAX_PARTS: Final = 4
 """The largest number of finite sets, and of elements, that supersets are built from."""
 
 
-def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
     obligation = problem.obligation
     definitions = obligation.definitions
     if level_of(obligation.goal, definitions) is Level.TEMPORAL:
         return
-    wanted = finite_set(obligation.goal, definitions)
+    wanted = match_finite_set(obligation.goal, definitions)
     if wanted is None:
         return
-    known = (finite_set(fact, definitions) for fact in problem.known)
+    known = (match_finite_set(fact, definitions) for fact in problem.known)
     finite = list(islice(dict.fromkeys(s for s in known if s is not None), _MAX_PARTS))
     constants = [s for s in reversed(obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
     elements = [ref(s) for s in constants[:_MAX_PARTS]]
@@ -61,29 +61,29 @@ def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     queries = [builtin("\\subseteq", wanted, s) for s in larger]
     for part, holds in zip(queries, problem.follow(queries), strict=True):
         if holds:
-            yield with_qed(problem.step(1, part))
+            yield add_qed(problem.write_step(1, part))
             break
     operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
     if operator is not None:
-        steps = _finiteness_premises(
+        steps = _list_finiteness_premises(
             unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,))
         )
         if steps:
-            yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
+            yield add_qed(*(problem.write_step(n, t) for n, t in enumerate(steps, 1)))
 
 
-def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
+def _list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
     """Yield statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
     if isinstance(shown, Bind) and shown.binder is Binder.MAP:
         domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
         if len(domains) == 1:
             return (finite(domains[0]),)
-        return _image(wanted, domains, partial(instantiate, shown), finite)
+        return _state_image(wanted, domains, partial(instantiate, shown), finite)
     if not isinstance(shown, Apply):
         return ()
     if is_builtin(shown, "RECSET"):
         fields, domains = shown.args[::2], shown.args[1::2]
-        return _image(
+        return _state_image(
             wanted,
             domains,
             lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
@@ -98,7 +98,7 @@ def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Ter
     return ()
 
 
-def _image(
+def _state_image(
     wanted: Term,
     domains: Sequence[Term],
     value: Callable[[Sequence[Term]], Term],
@@ -116,11 +116,11 @@ def _image(
     return finite(product), builtin("=", wanted, image)
 
 
-def finite_set(term: Term, definitions: Definitions) -> Term | None:
+def match_finite_set(term: Term, definitions: Definitions) -> Term | None:
     """The set S if the formula is ``IsFiniteSet(S)``, possibly primed or defined under another name."""
     while isinstance(term, Apply):
         if is_builtin(term, "'"):
-            inner = finite_set(term.args[0], definitions)
+            inner = match_finite_set(term.args[0], definitions)
             return None if inner is None else builtin("'", inner)
         if term.op.kind is not Kind.DEFINED:
             return None

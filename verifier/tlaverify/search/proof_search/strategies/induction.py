@@ -34,13 +34,13 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.replace import symbols_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import (
     Definitions,
-    head_unfolded,
-    implication,
+    build_implication,
+    expose_head,
     is_recursive,
-    terms_assumed,
+    list_assumed_terms,
 )
 
 _STRONG: Final = "GeneralNatInduction"
@@ -72,56 +72,58 @@ class _Claim:
     must_prove_finite: bool = False
 
 
-def induction(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_induction(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the induction rules of the library that the proof may cite.
 
-    Induction over a sequence is skipped unless a recursive definition occurs; see ``over_sequences``.
+    Induction over a sequence is skipped unless a recursive definition occurs; see ``induct_over_sequences``.
     """
-    yield from _inductions(problem, late=False)
+    yield from _list_inductions(problem, late=False)
 
 
-def over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try the inductions over sequences that ``induction`` skips."""
-    yield from _inductions(problem, late=True)
+def induct_over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try the inductions over sequences that ``prove_by_induction`` skips."""
+    yield from _list_inductions(problem, late=True)
 
 
-def _inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
+def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     names = {f.name for f in problem.facts}
     definitions = problem.obligation.definitions
     level = level_of(problem.obligation.goal, definitions)
     if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
         # a property of a ballot may depend on any smaller ballot, so use strong induction
         numbers = (
-            c for c in _claims(problem) if is_builtin(c.whole, "Nat") and _refers_to_smaller(c, definitions)
+            c
+            for c in _list_claims(problem)
+            if is_builtin(c.whole, "Nat") and _refers_to_smaller(c, definitions)
         )
-        yield from (_Induction(problem, claim).steps(_STRONG) for claim in islice(numbers, 2))
+        yield from (_Induction(problem, claim).write_steps(_STRONG) for claim in islice(numbers, 2))
     if level is not Level.CONSTANT:
         return
-    every = [(c, _descends(c, definitions)) for c in _claims(problem)]
+    every = [(c, _descends(c, definitions)) for c in _list_claims(problem)]
     every = [(c, descends) for c, descends in every if late is (is_builtin(c.whole, "Seq") and not descends)]
     claims = [c for c, _ in sorted(every, key=lambda pair: not pair[1])]
     for number in range(max(map(len, _RULES.values()))):
         for claim in claims:
             for rule in _RULES[claim.whole.op.name][number : number + 1]:
                 if rule in names:
-                    yield _Induction(problem, claim).steps(rule)
+                    yield _Induction(problem, claim).write_steps(rule)
 
 
-def _claims(problem: Subgoal) -> Iterator[_Claim]:
+def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
     """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    shown, premises = head_unfolded(goal, definitions), list[Term]()
+    shown, premises = expose_head(goal, definitions), list[Term]()
     if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
-        premises, shown = [shown.args[0]], head_unfolded(shown.args[1], definitions)
+        premises, shown = [shown.args[0]], expose_head(shown.args[1], definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
         bounds, inside = open_bind(shown)
         for bound in bounds:
             body = forall((b for b in bounds if b is not bound), inside)
             if bound.domain is not None:
                 yield from _claim_over(
-                    bound.symbol, unfold_head(bound.domain, definitions), implication(premises, body)
+                    bound.symbol, unfold_head(bound.domain, definitions), build_implication(premises, body)
                 )
-    given = terms_assumed(problem.obligation)
+    given = list_assumed_terms(problem.obligation)
     if (
         isinstance(goal, Apply)
         and goal.args
@@ -153,7 +155,7 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         else:
             variable = fresh("s" if is_builtin(fact.args[1], "Seq") else "k")
         own = {subject.op: ref(variable)}
-        holds = replace_symbols(implication(others, goal), own)
+        holds = replace_symbols(build_implication(others, goal), own)
         if not finite:
             for claim in _claim_over(variable, unfold_head(fact.args[1], definitions), holds):
                 yield from dict.fromkeys((_generalise_claim(claim, problem), claim))
@@ -173,7 +175,7 @@ def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
         return False
     has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
-    return has_rule and problem.follows((), _finite(problem, subject), _FINITENESS_SHARE)
+    return has_rule and problem.follows((), _state_finite(problem, subject), _FINITENESS_SHARE)
 
 
 def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
@@ -182,14 +184,14 @@ def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
     This applies to an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``. Likewise, a
     fact about a smaller ballot is usually needed for another value or process.
     """
-    definitions, given = problem.obligation.definitions, terms_assumed(problem.obligation)
+    definitions, given = problem.obligation.definitions, list_assumed_terms(problem.obligation)
     of_state = level_of(claim.holds, definitions) is Level.STATE
     for fact in reversed(given):
         own = fact.args[0] if is_builtin(fact, "\\in") else None
         if not isinstance(own, Apply) or own.op.kind is not Kind.CONSTANT or "!" not in own.op.scope:
             continue
         assert isinstance(fact, Apply)
-        value = fresh(problem.free(own.op.name))
+        value = fresh(problem.pick_name(own.op.name))
         body = replace_symbols(claim.holds, {own.op: ref(value)})
         if value in body.free and (of_state or _descends(_Claim(value, body, claim.whole), definitions)):
             claim = replace(claim, holds=bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
@@ -234,23 +236,29 @@ class _Induction:
     def __init__(self, problem: Subgoal, claim: _Claim) -> None:
         self._problem: Final = problem
         self._claim: Final = claim
-        name = problem.free("P")
+        name = problem.pick_name("P")
         self._predicate: Final = Symbol(name, Kind.CONSTANT, 1, scope="draft")
         own = claim.variable.name.split("$")[0]
-        self._variable: Final = Symbol(problem.free(own), Kind.CONSTANT, scope="draft")
+        self._variable: Final = Symbol(problem.pick_name(own), Kind.CONSTANT, scope="draft")
 
-    def steps(self, rule: str) -> StepsProof:
+    def write_steps(self, rule: str) -> StepsProof:
         """The definition of P, the premises of the rule, its conclusion, and QED."""
         own = self._variable
         holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
         define = self._problem.define(f"{self._predicate.name}({own.name})", holds)
-        finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.must_prove_finite else []
-        premises = [self._problem.step(n, p) for n, p in enumerate((*finite, *self._premises(rule)), 1)]
+        finite = (
+            [_state_finite(self._problem, *self._claim.whole.args)] if self._claim.must_prove_finite else []
+        )
+        premises = [
+            self._problem.write_step(n, p) for n, p in enumerate((*finite, *self._list_premises(rule)), 1)
+        ]
         level = self._problem.level
         cited = ByProof((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
-        return with_qed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))
+        return add_qed(
+            define, *premises, self._problem.write_step(len(premises) + 1, self._state_conclusion(), cited)
+        )
 
-    def _premises(self, rule: str) -> Iterator[Term | Sequent]:
+    def _list_premises(self, rule: str) -> Iterator[Term | Sequent]:
         own, whole = ref(self._variable), self._claim.whole
         new = New(self._variable, whole)
         match rule:
@@ -259,44 +267,44 @@ class _Induction:
                 yield Sequent((new, self._holds(own)), self._holds(builtin("+", own, Num(1))))
             case "GeneralNatInduction":
                 smaller = builtin("..", Num(0), builtin("-", own, Num(1)))
-                yield Sequent((new, self._every(smaller, "m")), self._holds(own))
+                yield Sequent((new, self._quantify(smaller, "m")), self._holds(own))
             case "SequencesInductionTail":
                 yield self._holds(builtin("<<>>"))
                 some = builtin("~", builtin("=", own, builtin("<<>>")))
                 yield Sequent((new, some, self._holds(builtin("Tail", own))), self._holds(own))
             case "SequencesInductionAppend":
                 yield self._holds(builtin("<<>>"))
-                more = Symbol(self._problem.free("e"), Kind.CONSTANT, scope="draft")
+                more = Symbol(self._problem.pick_name("e"), Kind.CONSTANT, scope="draft")
                 longer = builtin("Append", own, ref(more))
                 yield Sequent((new, New(more, whole.args[0]), self._holds(own)), self._holds(longer))
             case _:
                 yield self._holds(builtin("{}"))
-                more = Symbol(self._problem.free("x"), Kind.CONSTANT, scope="draft")
+                more = Symbol(self._problem.pick_name("x"), Kind.CONSTANT, scope="draft")
                 added = New(more, builtin("\\", whole.args[0], own))
-                context = (new, _finite(self._problem, own), self._holds(own), added)
+                context = (new, _state_finite(self._problem, own), self._holds(own), added)
                 yield Sequent(context, self._holds(builtin("\\cup", own, builtin("{}", ref(more)))))
 
-    def _conclusion(self) -> Term:
+    def _state_conclusion(self) -> Term:
         whole = self._claim.whole
-        return self._holds(whole.args[0]) if is_builtin(whole, "SUBSET") else self._every(whole)
+        return self._holds(whole.args[0]) if is_builtin(whole, "SUBSET") else self._quantify(whole)
 
     def _holds(self, value: Term) -> Term:
         return Apply(self._predicate, (value,))
 
-    def _every(self, domain: Term, name: str = "") -> Term:
-        return _every(self._problem.free(name) if name else self._variable.name, domain, self._holds)
+    def _quantify(self, domain: Term, name: str = "") -> Term:
+        return _quantify(self._problem.pick_name(name) if name else self._variable.name, domain, self._holds)
 
 
-def every_number(variable: Symbol, holds: Callable[[Term], Term]) -> Term:
+def quantify_over_numbers(variable: Symbol, holds: Callable[[Term], Term]) -> Term:
     """``\\A n \\in Nat : P(n)``."""
-    return _every(variable.name, builtin("Nat"), holds)
+    return _quantify(variable.name, builtin("Nat"), holds)
 
 
-def _every(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
+def _quantify(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
     bound = fresh(name)
     return bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
 
 
-def _finite(problem: Subgoal, value: Term) -> Term:
+def _state_finite(problem: Subgoal, value: Term) -> Term:
     operator = next(s for s in problem.obligation.definitions if s.name == "IsFiniteSet")
     return Apply(operator, (value,))

@@ -33,32 +33,32 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import implication, terms_assumed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import build_implication, list_assumed_terms
 
 _RULE: Final = "FS_WFInduction"
 
 
-def by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the first call of such an operator, in the goal or its assumptions, on a set assumed finite."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if problem.level > 1 or level_of(goal, definitions) is not Level.CONSTANT:
         return
     if not any(f.name == _RULE for f in problem.facts):
         return
-    given = [part for t in terms_assumed(problem.obligation) for part in conjuncts(t)]
+    given = [part for t in list_assumed_terms(problem.obligation) for part in conjuncts(t)]
     finite = [t.args[0] for t in given if isinstance(t, Apply) and t.op.name == "IsFiniteSet"]
     for call in dict.fromkeys(t for whole in (goal, *given) for t in subterms(whole) if not t.free):
         if isinstance(call, Apply) and call.op in definitions and call.args:
             value = unfold_head(call, definitions)
             if not is_builtin(value, "APPLY") or value.args[1] not in finite:
                 continue
-            if (function := _over_subsets(*value.args)) is not None:
-                yield _steps(problem, call, value.args[1], function, given)
+            if (function := _match_subset_recursion(*value.args)) is not None:
+                yield _write_steps(problem, call, value.args[1], function, given)
                 return
 
 
-def _over_subsets(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
+def _match_subset_recursion(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     r"""f and the right-hand side in ``CHOOSE f : f = [T \in SUBSET whole |-> ... f ...]``."""
     if isinstance(function, Bind) and function.binder is Binder.CHOOSE and is_builtin(function.body, "="):
         (chosen,), equation = open_bind(function)
@@ -69,12 +69,12 @@ def _over_subsets(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     return None
 
 
-def _steps(
+def _write_steps(
     problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]
 ) -> StepsProof:
     own, value = found
-    function, subset = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in "FT")
-    predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
+    function, subset = (Symbol(problem.pick_name(name), Kind.CONSTANT, scope="draft") for name in "FT")
+    predicate = Symbol(problem.pick_name("P"), Kind.CONSTANT, 1, scope="draft")
     subsets, part = builtin("SUBSET", whole), ref(subset)
     head = f"{function.name}[{subset.name} \\in {show(subsets, names=problem.obligation.names)}]"
     body = substitute(instantiate(value, (part,)), {own: ref(function)})
@@ -82,11 +82,11 @@ def _steps(
     claim = replace_terms(claim, {call: builtin("APPLY", ref(function), part), whole: part})
     smaller = Bound(fresh("U"), builtin("\\", builtin("SUBSET", part), builtin("{}", part)))
     hypothesis = bind(Binder.FORALL, (smaller,), Apply(predicate, (ref(smaller.symbol),)))
-    return with_qed(
+    return add_qed(
         problem.define(head, body),
         problem.define(f"{predicate.name}({subset.name})", claim),
-        problem.step(1, Sequent((New(subset, subsets), hypothesis), Apply(predicate, (part,)))),
-        problem.step(2, Apply(predicate, (whole,)), ByProof((f"<{problem.level}>1", _RULE))),
+        problem.write_step(1, Sequent((New(subset, subsets), hypothesis), Apply(predicate, (part,)))),
+        problem.write_step(2, Apply(predicate, (whole,)), ByProof((f"<{problem.level}>1", _RULE))),
     )
 
 
@@ -97,7 +97,7 @@ def _claim(goal: Term, call: Term, whole: Term, given: list[Term]) -> Term:
     """
     members = [t for t in given if is_builtin(t, "\\in") and t.args[1] == call]
     premises = [t for t in given if t not in members and whole in subterms(t) and not _is_inherited(t, whole)]
-    claim = implication(premises, goal)
+    claim = build_implication(premises, goal)
     for element in (t.args[0] for t in members):
         if isinstance(element, Apply) and not element.args and element.op in symbols_in(claim):
             any_ = fresh(element.op.name)

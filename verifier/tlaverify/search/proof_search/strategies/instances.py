@@ -34,10 +34,10 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.facts import Citable, relevant, symbols_in
-from tlaverify.search.proof_search.lemma import HornClause, lemma_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import assumed_action
+from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
+from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import find_assumed_action
 
 _MAX_LEMMAS: Final = 8
 """The largest number of lemmas that are used, the most relevant first.
@@ -50,40 +50,42 @@ _BUDGET_SHARE: Final = 0.01
 """Share of the budget for proving one instance.  A fitting instance follows at once."""
 
 
-def instances(problem: Subgoal) -> Iterator[StepsProof]:
+def add_instances(problem: Subgoal) -> Iterator[StepsProof]:
     """Add instances of lemmas for the terms of the assumed action, as unnamed steps."""
     obligation = problem.obligation
-    action = assumed_action(obligation)
+    action = find_assumed_action(obligation)
     if action is None:
         return
-    terms = dict.fromkeys(_terms(action, (), obligation.definitions))
+    terms = dict.fromkeys(_list_terms(action, (), obligation.definitions))
     near, far, _ = definitions_around(obligation)
     bodies = (obligation.definitions[d].body for d in (*near, *far))
     given = (h.statement for h in obligation.hypotheses)
-    known = symbols_in((obligation.goal, *given, *bodies, *(t for t, _ in terms)))
+    known = collect_symbols((obligation.goal, *given, *bodies, *(t for t, _ in terms)))
 
     def is_new(statement: Term) -> bool:
         """Whether the statement is not known yet and only uses operators relevant to the obligation."""
-        defined = {s for s in symbols_in((statement,)) if s.kind is Kind.DEFINED}
+        defined = {s for s in collect_symbols((statement,)) if s.kind is Kind.DEFINED}
         return defined <= known and statement not in problem.known
 
     conclusions = {
-        f: [s for s in dict.fromkeys(_conclusions(f, terms, obligation.goal)) if is_new(s)]
+        f: [s for s in dict.fromkeys(_list_conclusions(f, terms, obligation.goal)) if is_new(s)]
         for f in problem.facts
         if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
     }
     steps: list[DraftStep] = []
-    for fact in relevant([f for f, statements in conclusions.items() if statements], known, _MAX_LEMMAS):
+    for fact in select_relevant(
+        [f for f, statements in conclusions.items() if statements], known, _MAX_LEMMAS
+    ):
         for statement in conclusions[fact][: _MAX_INSTANCES - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_BUDGET_SHARE)
-            found = found or problem.by_theorem(statement, fact)
+            found = found or problem.prove_by_theorem(statement, fact)
             if found is not None:
-                steps.append(problem.step("", statement, problem.by(found)))
+                steps.append(problem.write_step("", statement, problem.write_by(found)))
     if steps:
-        yield with_qed(*steps)
+        yield add_qed(*steps)
 
 
-def _terms(
+def _list_terms(
     term: Term, around: tuple[Bound, ...], definitions: Mapping[Symbol, Definition]
 ) -> Iterator[tuple[Apply, tuple[Bound, ...]]]:
     """The terms in an action with their enclosing quantifiers; non-constant definitions are expanded."""
@@ -91,46 +93,46 @@ def _terms(
     if isinstance(term, Bind):
         for bound in term.bounds:
             if bound.domain is not None:
-                yield from _terms(bound.domain, around, definitions)
+                yield from _list_terms(bound.domain, around, definitions)
         taken = {b.symbol.name for b in around}
         bounds, body = open_bind(term, lambda s: placeholder(free_name(s.name, taken.__contains__, "$")))
-        yield from _terms(body, (*around, *bounds), definitions)
+        yield from _list_terms(body, (*around, *bounds), definitions)
     elif isinstance(term, Apply):
         if term.op.kind is Kind.DEFINED and level_of(term, definitions) > Level.CONSTANT:
             shown = unfold_head(term, definitions)
             if shown != term:
-                yield from _terms(shown, around, definitions)
+                yield from _list_terms(shown, around, definitions)
                 return
         if term.args:
             yield term, around
         for argument in term.args:
-            yield from _terms(argument, around, definitions)
+            yield from _list_terms(argument, around, definitions)
 
 
-def _conclusions(
+def _list_conclusions(
     fact: Citable, terms: Collection[tuple[Apply, tuple[Bound, ...]]], goal: Term
 ) -> Iterator[Term]:
     """Instantiate the theorem's conclusions by matching them with ``terms`` and with bound variables."""
-    lemma = lemma_of(fact.hypothesis.statement)
+    lemma = read_lemma(fact.hypothesis.statement)
     if lemma is None:
         return
-    for pattern, (term, around) in product(_patterns(lemma), terms):
+    for pattern, (term, around) in product(_list_patterns(lemma), terms):
         values = match(pattern, term, lemma.variables, {})
         if values is not None and lemma.variables <= values.keys():
             yield _close_formula(substitute(conjunction(lemma.conclusions), values), around)
     for around in dict.fromkeys(around for _, around in terms if around):
-        for values in _for_variable(lemma, around[-1], goal):
+        for values in _match_variable(lemma, around[-1], goal):
             yield _close_formula(substitute(conjunction(lemma.conclusions), values), around)
 
 
-def _for_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
+def _match_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
     r"""Match a premise with the bound ``x \in Op(S)``, and the lemma's other variables with the goal."""
     if not isinstance(bound.domain, Apply) or bound.domain.op.kind is not Kind.DEFINED:
         return
     chosen = builtin("\\in", ref(bound.symbol), bound.domain)
     for premise in lemma.premises:
         values = match(premise, chosen, lemma.variables, {})
-        if values is None or not is_builtin(premise, "\\in") or not symbols_in((premise.args[1],)):
+        if values is None or not is_builtin(premise, "\\in") or not collect_symbols((premise.args[1],)):
             continue
         parts = (t for conclusion in lemma.conclusions for t in subterms(conclusion))
         patterns = (t for t in parts if isinstance(t, Apply) and t.args)
@@ -146,11 +148,11 @@ def _close_formula(formula: Term, around: Sequence[Bound]) -> Term:
     return formula
 
 
-def _patterns(lemma: HornClause) -> Iterator[Apply]:
+def _list_patterns(lemma: HornClause) -> Iterator[Apply]:
     """The terms in a lemma's conclusions that can be matched to find the values of its variables."""
     for conclusion in lemma.conclusions:
         for t in subterms(conclusion):
-            if isinstance(t, Apply) and t.args and symbols_in((t,)) and not is_builtin(t, "APPLY"):
+            if isinstance(t, Apply) and t.args and collect_symbols((t,)) and not is_builtin(t, "APPLY"):
                 yield t
 
 

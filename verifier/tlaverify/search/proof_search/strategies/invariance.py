@@ -28,21 +28,21 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.proof_search.facts import Citable
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
 from tlaverify.search.proof_search.prover import OutOfBudget
 from tlaverify.search.proof_search.shapes import (
     Definitions,
     TemporalGoal,
+    build_implication,
     claim_of,
-    implication,
-    terms_assumed,
+    list_assumed_terms,
 )
 from tlaverify.search.proof_search.strategies.generalise import generalise_goals
 from tlaverify.search.proof_search.strategies.strengthen import (
-    closed_under_steps,
-    inductive_predicates,
-    predicates_in_scope,
-    with_primed,
+    add_primed,
+    close_under_steps,
+    list_predicates_in_scope,
+    select_inductive_predicates,
 )
 
 _FAILED_LEAF: Final = OpenLeaf(tried=True)
@@ -56,7 +56,7 @@ A step states it twice, which would not fit into a line.
 """
 
 
-def invariance(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove what a specification implies: initial conditions, invariants, and properties of its steps.
 
     Invariants follow from those that theorems state, or are proved by induction, if necessary together with
@@ -66,8 +66,8 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     definitions = obligation.definitions
     if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
         return
-    claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
-    known = known_invariants(claim, problem.facts, definitions)
+    claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
+    known = list_known_invariants(claim, problem.facts, definitions)
     states = [p for p in claim.always if level_of(p, definitions) <= Level.STATE]
     if not (claim.always or any(level_of(p, definitions) <= Level.STATE for p in claim.other)):
         return
@@ -76,23 +76,23 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if states and known:
         implied = problem.prove_implication((), known, conjunction(states))
         if implied.is_proved:
-            yield with_qed(*number_steps([implied, *_other_conclusions(problem, claim, known)]))
+            yield add_qed(*number_steps([implied, *_write_other_conclusions(problem, claim, known)]))
             return
     if not claim.steps:
         return
-    others = [*_other_conclusions(problem, claim, known)]
-    own_steps = [*_inductive(problem, claim, known, states, quickly=True)]
+    others = [*_write_other_conclusions(problem, claim, known)]
+    own_steps = [*_write_induction(problem, claim, known, states, quickly=True)]
     best = plain = [*own_steps, *others]
     for number, (share, more) in enumerate(
-        _extra_predicates(problem, claim, states) if _count_failed(best) else ()
+        _list_extra_predicates(problem, claim, states) if _count_failed(best) else ()
     ):
         stronger: list[DraftStep] = []
-        if number == 1 and (written := _from_tested_predicates(problem, claim, known, states)):
-            yield with_qed(*number_steps(written))
-        with problem.prover.at_most(share), suppress(OutOfBudget):
-            own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
+        if number == 1 and (written := _prove_from_tested_predicates(problem, claim, known, states)):
+            yield add_qed(*number_steps(written))
+        with problem.prover.limit_share(share), suppress(OutOfBudget):
+            own = select_inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
-                stronger = _from_module_predicates(
+                stronger = _prove_from_module_predicates(
                     problem, claim, known, states, own, most=_count_failed(best)
                 )
         if stronger and _count_failed(stronger) < _count_failed(best):
@@ -102,13 +102,13 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     found = best if best is not plain else None
     if _count_failed(best) and _count_failed(own_steps) and not _has_lemmas(problem):  # now with long queries
         with suppress(OutOfBudget):
-            plain = [*_inductive(problem, claim, known, states), *others]
+            plain = [*_write_induction(problem, claim, known, states), *others]
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
-        yield with_qed(*number_steps(found))
-    yield with_qed(*number_steps(plain))
+        yield add_qed(*number_steps(found))
+    yield add_qed(*number_steps(plain))
 
 
-def _from_tested_predicates(
+def _prove_from_tested_predicates(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
 ) -> list[DraftStep]:
     """Build a proof from module predicates that are inductive in small instances; empty if there are none.
@@ -118,21 +118,21 @@ def _from_tested_predicates(
     definitions = problem.obligation.definitions
     if not (written := problem.inferred.select_written(claim.always)):
         return []
-    own = [p for p in written[1:] if p not in known and p in predicates_in_scope(problem)]
+    own = [p for p in written[1:] if p not in known and p in list_predicates_in_scope(problem)]
     typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
     mentioned = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
     if any(ref(v) not in mentioned for v in variables_in(written[0], definitions)):
         own.insert(0, written[0])
     implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
     whole = own if implied else [*own, *states]
-    steps = [*_inductive(problem, claim, known, whole)]
+    steps = [*_write_induction(problem, claim, known, whole)]
     steps += [problem.prove_implication(whole, known, conjunction(states))] if implied else []
-    return with_named_invariant(
-        problem, [*steps, *_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
+    return name_invariant(
+        problem, [*steps, *_write_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
     )
 
 
-def _extra_predicates(
+def _list_extra_predicates(
     problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
 ) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Yield groups of extra predicates to try, each with a cumulative share of the budget."""
@@ -148,7 +148,7 @@ def _extra_predicates(
         )
         for results in (*loops, *((*integers, *r) for r in loops if integers)):
             yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
-        if lemmas := problem.inferred.lemmas(claim.always):
+        if lemmas := problem.inferred.find_lemmas(claim.always):
             yield _STRENGTHENING_SHARES[2], (*problem.inferred.types, *lemmas)
 
 
@@ -157,7 +157,7 @@ def _count_failed(steps: Sequence[DraftStep]) -> int:
     return sum(s.proof == _FAILED_LEAF for s in steps)
 
 
-def _inductive(
+def _write_induction(
     problem: Subgoal,
     claim: TemporalGoal,
     known: Sequence[Term],
@@ -170,17 +170,21 @@ def _inductive(
     """
     if predicates:
         whole = conjunction(predicates)
-        yield problem.prove_implication(claim.initially(problem.obligation.definitions), known, whole)
+        yield problem.prove_implication(
+            claim.list_initial_premises(problem.obligation.definitions), known, whole
+        )
         given, after = (*predicates, *claim.steps), builtin("'", whole)
         if (
             not quickly
             or _has_lemmas(problem)
-            or problem.hold((*given, *with_primed(known)), (after,), True)[0]
+            or problem.hold((*given, *add_primed(known)), (after,), True)[0]
         ):
-            yield problem.prove_implication(given, with_primed(known), after)
+            yield problem.prove_implication(given, add_primed(known), after)
         else:
-            formula = implication((*with_primed(known), *given), after)
-            yield replace(problem.step("", formula, _FAILED_LEAF), given=with_primed(known), formula=formula)
+            formula = build_implication((*add_primed(known), *given), after)
+            yield replace(
+                problem.write_step("", formula, _FAILED_LEAF), given=add_primed(known), formula=formula
+            )
 
 
 def _has_lemmas(problem: Subgoal) -> bool:
@@ -188,25 +192,29 @@ def _has_lemmas(problem: Subgoal) -> bool:
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
+def _write_other_conclusions(
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]
+) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
     definitions = problem.obligation.definitions
     now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
     actions = [p for p in claim.always if level_of(p, definitions) > Level.STATE]
     if now:
-        yield problem.prove_implication(claim.initially(definitions), known, conjunction(now))
+        yield problem.prove_implication(claim.list_initial_premises(definitions), known, conjunction(now))
     if actions:
-        step = problem.prove_implication(claim.steps, with_primed(known), conjunction(actions))
+        step = problem.prove_implication(claim.steps, add_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
-            plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF)
+            plain = problem.write_step(
+                "", build_implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF
+            )
             step = replace(plain, given=tuple(known))
         yield step
     for later in claim.other:
         if later not in now:
-            yield problem.step("", implication(claim.assumed, later))
+            yield problem.write_step("", build_implication(claim.assumed, later))
 
 
-def _from_module_predicates(
+def _prove_from_module_predicates(
     problem: Subgoal,
     claim: TemporalGoal,
     known: Sequence[Term],
@@ -223,12 +231,12 @@ def _from_module_predicates(
         mentioned = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
         types = [p for p in own if p in problem.inferred.types and mentioned & {*variables_in(p, {})}]
         whole = (*types, *states, *lemmas)
-        steps = [*_inductive(problem, claim, known, whole)]
-        steps += _other_conclusions(problem, claim, (*known, conjunction(whole)))
+        steps = [*_write_induction(problem, claim, known, whole)]
+        steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
         if not _count_failed(steps):
-            return with_named_invariant(problem, _with_invariance_step(problem, claim, steps, whole), whole)
+            return name_invariant(problem, _add_invariance_step(problem, claim, steps, whole), whole)
     every = (*known, *own)
-    steps = list(_other_conclusions(problem, claim, every))
+    steps = list(_write_other_conclusions(problem, claim, every))
     wanted: list[Term] = []
     if states:  # simplest if the other predicates imply the goal
         others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
@@ -246,21 +254,21 @@ def _from_module_predicates(
     wanted += [p for p in own if p not in wanted and (p in used or builtin("'", p) in used)]
     if not wanted:
         return steps
-    closed_ = closed_under_steps(problem, claim, known, own, wanted)
-    return with_named_invariant(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
+    closed_ = close_under_steps(problem, claim, known, own, wanted)
+    return name_invariant(problem, [*_write_induction(problem, claim, known, closed_), *steps], closed_)
 
 
-def _with_invariance_step(
+def _add_invariance_step(
     problem: Subgoal, claim: TemporalGoal, steps: list[DraftStep], whole: Sequence[Term]
 ) -> list[DraftStep]:
     """Insert ``Spec => []Inv`` before the liveness steps, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
-    always = implication(claim.assumed, builtin("[]", conjunction(whole)))
-    first = [replace(problem.step("", always), formula=always)] if later else []
+    always = build_implication(claim.assumed, builtin("[]", conjunction(whole)))
+    first = [replace(problem.write_step("", always), formula=always)] if later else []
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 
-def with_named_invariant(
+def name_invariant(
     problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence[Term]
 ) -> list[DraftStep]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
@@ -269,7 +277,7 @@ def with_named_invariant(
                   /\\ \\A p \\in Proc : pc[p] = "cs" => lock
     """
     whole = conjunction(tuple(predicates))
-    name = problem.free("Inv")
+    name = problem.pick_name("Inv")
     head = f"DEFINE {name} == "
     if len(predicates) < 2 or len(show(whole, 1000, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS:
         return list(steps)
@@ -290,13 +298,13 @@ def with_named_invariant(
             premises, conclusion = list(conjuncts(conclusion.args[0])), conclusion.args[1]
         left = [names.get(p, p) for p in premises if p not in parts]
         used = (own,) if len(left) < len(premises) else ()
-        formula = implication((*used, *left), names.get(conclusion, conclusion))
-        return replace(step, statement=problem.step("", formula).statement)
+        formula = build_implication((*used, *left), names.get(conclusion, conclusion))
+        return replace(step, statement=problem.write_step("", formula).statement)
 
     return [DraftStep("", head + body), *map(rename, steps)]
 
 
-def known_invariants(
+def list_known_invariants(
     claim: TemporalGoal, facts: Sequence[Citable], definitions: Definitions
 ) -> tuple[Term, ...]:
     """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""

@@ -17,11 +17,11 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.constructions import building_blocks, space_of
-from tlaverify.search.proof_search.facts import relevant, symbols_in
-from tlaverify.search.proof_search.lemma import HornClause, lemma_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import head_unfolded
+from tlaverify.search.proof_search.constructions import collect_building_blocks, find_space
+from tlaverify.search.proof_search.facts import collect_symbols, select_relevant
+from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import expose_head
 
 _MAX_PREMISES: Final = 4
 _MAX_MATCH_ATTEMPTS: Final = 200
@@ -33,15 +33,15 @@ These limits are small, because most theorems that match do not help.
 """
 
 
-def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
+def apply_lemmas(problem: Subgoal) -> Iterator[StepsProof]:
     """For each lemma that concludes the goal, construct a set or function that satisfies its premises."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
         return
-    goals = dict.fromkeys((obligation.goal, head_unfolded(obligation.goal, obligation.definitions)))
+    goals = dict.fromkeys((obligation.goal, expose_head(obligation.goal, obligation.definitions)))
     facts = [f for f in problem.facts if not f.schema and f.level is Level.CONSTANT and not f.assumed]
     for fact in reversed(facts):  # lemmas just before the theorem are most likely about the same subject
-        lemma = lemma_of(fact.hypothesis.statement)
+        lemma = read_lemma(fact.hypothesis.statement)
         if lemma is None:
             continue
         for conclusion in lemma.conclusions:
@@ -51,16 +51,16 @@ def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
                     yield from _define_witness(problem, lemma, values)
 
 
-def by_premises(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_premises(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove the premises of a theorem that concludes the goal itself, such as the ASSUMEs of an instance."""
     goal = problem.obligation.goal
     for fact in reversed(problem.facts):
-        lemma = None if fact.schema or fact.assumed else lemma_of(fact.hypothesis.statement)
+        lemma = None if fact.schema or fact.assumed else read_lemma(fact.hypothesis.statement)
         if lemma is None or fact.level is Level.TEMPORAL or any(p.free for p in lemma.premises):
             continue
         missing = [p for p in lemma.premises if p not in problem.known] if goal in lemma.conclusions else []
         if missing and all(level_of(p, problem.obligation.definitions) is Level.CONSTANT for p in missing):
-            yield with_qed(*(problem.step(n, premise) for n, premise in enumerate(missing, 1)))
+            yield add_qed(*(problem.write_step(n, premise) for n, premise in enumerate(missing, 1)))
 
 
 def _define_witness(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> Iterator[StepsProof]:
@@ -77,22 +77,22 @@ def _define_witness(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Te
         for found in islice(
             covers(parts, problem.known, others, values, iter(range(_MAX_MATCH_ATTEMPTS))), 1
         ):
-            space = space_of(substitute(domain, found), definitions)
+            space = find_space(substitute(domain, found), definitions)
             if space is None:
                 continue
-            made = list(dict.fromkeys(building_blocks(problem.obligation).members(space)))[
+            made = list(dict.fromkeys(collect_building_blocks(problem.obligation).construct_members(space)))[
                 : 2 * _MAX_PREMISES
             ]
             queries = [substitute(premise, {**found, subject.op: value}) for value in made]
             value = next((v for v, ok in zip(made, problem.follow(queries), strict=True) if ok), None)
             if value is not None:
-                name = problem.free("h" if space.to is not None else "D")
+                name = problem.pick_name("h" if space.to is not None else "D")
                 own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
                 statement = substitute(premise, {**found, subject.op: own})
-                yield with_qed(problem.define(name, value), problem.step(1, statement))
+                yield add_qed(problem.define(name, value), problem.write_step(1, statement))
 
 
-def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
+def use_in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     """Use theorems about a state in the next state: ``<1>1. Lemma'  BY Lemma, PTL``."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.ACTION:
@@ -104,7 +104,7 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     ]
     primed = {
         assume(builtin("'", f.hypothesis.statement), obligation.definitions, f"<0>{f.name}"): f
-        for f in relevant(facts, symbols_in((obligation.goal,)), _MAX_PRIMED_THEOREMS)
+        for f in select_relevant(facts, collect_symbols((obligation.goal,)), _MAX_PRIMED_THEOREMS)
         if isinstance(f.hypothesis.statement, Term)
     }
     found = problem.suffices(obligation, tuple(primed), _BUDGET_SHARE) if primed else None
@@ -112,6 +112,6 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         return
     used = [primed[h] for h in found.facts if h in primed]
     if used:
-        yield with_qed(
+        yield add_qed(
             *(DraftStep(str(n), f"{f.name}'", ByProof((f.name, "PTL"))) for n, f in enumerate(used, 1))
         )

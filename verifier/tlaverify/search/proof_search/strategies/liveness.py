@@ -31,10 +31,16 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.temporal.distribute import unbounded
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
-from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, fair_step, implication, terms_assumed
-from tlaverify.search.proof_search.strategies.invariance import known_invariants
-from tlaverify.search.proof_search.strategies.strengthen import with_primed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.shapes import (
+    TemporalGoal,
+    build_implication,
+    claim_of,
+    list_assumed_terms,
+    state_fair_step,
+)
+from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
+from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +59,7 @@ class LeadsTo:
 
     def prove_effect(self, problem: Subgoal, given: Sequence[Term], effect: Term) -> DraftStep:
         """A premise of rule WF1 about steps.  It assumes ``~Q`` and the invariants only if it needs them."""
-        return problem.prove_implication(given, (*self.not_yet, *with_primed(self.known)), effect)
+        return problem.prove_implication(given, (*self.not_yet, *add_primed(self.known)), effect)
 
     def prove_enabled(self, problem: Subgoal, step: Term, offered: Sequence[Term] = ()) -> DraftStep:
         """The last premise of rule WF1: P enables the step.  It may also assume the ``offered`` formulas."""
@@ -72,7 +78,7 @@ class FairnessCondition:
     follows: DraftStep | None = None
 
 
-def liveness(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_liveness(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``P ~> Q`` by rule WF1 or SF1.
 
     The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
@@ -81,45 +87,45 @@ def liveness(problem: Subgoal) -> Iterator[StepsProof]:
     A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
     keeps P, and that P implies Q.
     """
-    claim = liveness_claim(problem)
+    claim = read_liveness_claim(problem)
     if claim is None:
         return
     every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
-        yield with_qed(problem.step("", skolemise_conclusion(problem, claim, every), keyword="SUFFICES"))
+        yield add_qed(problem.write_step("", skolemise_conclusion(problem, claim, every), keyword="SUFFICES"))
         return
     goal = leads_to(problem)
     if goal is not None:
-        yield from _by_fairness(problem, goal)
+        yield from _prove_by_fairness(problem, goal)
     stays = leads_to_operands(claim.other[0], "[]")
     if goal is None and stays is not None and _are_states(problem, stays):
         before, after = stays
-        known = invariants_at(problem, claim)
-        steps = [problem.prove_implication((before, *claim.steps), with_primed(known), builtin("'", before))]
+        known = list_invariants(problem, claim)
+        steps = [problem.prove_implication((before, *claim.steps), add_primed(known), builtin("'", before))]
         if before != after:
             steps.append(problem.prove_implication((before,), known, after))
-        yield with_qed(*number_steps(steps))
+        yield add_qed(*number_steps(steps))
 
 
 def leads_to(problem: Subgoal) -> LeadsTo | None:
     """Convert the goal to a leads-to between state predicates that implies it; None if there is none."""
-    claim = liveness_claim(problem)
+    claim = read_liveness_claim(problem)
     ends = None if claim is None else leads_to_operands(claim.other[0], "<>")
     if claim is None or ends is None or not _are_states(problem, ends):
         return None
-    return LeadsTo(claim, invariants_at(problem, claim), *ends)
+    return LeadsTo(claim, list_invariants(problem, claim), *ends)
 
 
-def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
+def read_liveness_claim(problem: Subgoal) -> TemporalGoal | None:
     """Decompose the goal if it claims a single property of a specification, other than an invariant."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
         return None
-    claim = claim_of(obligation.goal, terms_assumed(obligation), obligation.definitions)
+    claim = claim_of(obligation.goal, list_assumed_terms(obligation), obligation.definitions)
     return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
 
 
-def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
+def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """Return the invariants from theorems, steps and assumptions, or else the inferred types."""
     definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
@@ -128,7 +134,9 @@ def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     claims = (claim_of(s, (), definitions) for s in steps if isinstance(s, Term))
     earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
     earlier = (p for p in earlier if _are_states(problem, [p]))
-    known = tuple(dict.fromkeys((*known_invariants(claim, problem.facts, definitions), *given, *earlier)))
+    known = tuple(
+        dict.fromkeys((*list_known_invariants(claim, problem.facts, definitions), *given, *earlier))
+    )
     return known or problem.inferred.types
 
 
@@ -136,34 +144,34 @@ def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
     return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
 
 
-def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
+def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
     claim, before, after = goal.claim, goal.before, goal.after
     now = builtin("'", after)
     not_yet = goal.not_yet
     stays = goal.prove_effect(problem, (before, *claim.steps), builtin("\\/", builtin("'", before), now))
     if stays.is_proved:
-        for fair in fairness(problem, claim):
-            step = fair_step(fair.formula)
+        for fair in list_fairness(problem, claim):
+            step = state_fair_step(fair.formula)
             taken = goal.prove_effect(problem, (before, *claim.steps, step), now)
             if taken.is_proved:
                 strong = is_builtin(fair.formula, "SF_")
-                again = _recurrent(problem, claim) if strong else ()
+                again = _list_recurrent(problem, claim) if strong else ()
                 enabled = goal.prove_enabled(problem, step, again)
                 if strong and not enabled.is_proved:
                     stay = builtin("[]", conjunction((before, *not_yet)))
                     later = builtin("<>", builtin("ENABLED", step))
-                    enabled = problem.step("", implication((*claim.assumed, stay), later))
+                    enabled = problem.write_step("", build_implication((*claim.assumed, stay), later))
                 first = [fair.follows] if fair.follows is not None else []
-                yield with_qed(*number_steps([*first, *([stays] if not_yet else []), taken, enabled]))
+                yield add_qed(*number_steps([*first, *([stays] if not_yet else []), taken, enabled]))
 
 
 def skolemise_conclusion(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
     new, body = open_bind(
-        every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
+        every, lambda s: Symbol(problem.pick_name(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
     )
-    return Sequent(tuple(New(b.symbol, b.domain) for b in new), implication(claim.assumed, body))
+    return Sequent(tuple(New(b.symbol, b.domain) for b in new), build_implication(claim.assumed, body))
 
 
 def _lift_quantifier(term: Term) -> Term:
@@ -175,7 +183,7 @@ def _lift_quantifier(term: Term) -> Term:
     return map_body(found, partial(builtin, "[]"))
 
 
-def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
+def _list_recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
     definitions = problem.obligation.definitions
     found = [*claim.given]
@@ -189,7 +197,7 @@ def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
 
 
-def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
+def list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
     """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
     definitions = problem.obligation.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
@@ -205,11 +213,11 @@ def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessConditio
             if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
                 continue
             instance = unfold_head(instantiate(given, (value,)), definitions)
-            for part in fair_parts(instance, problem):
-                yield FairnessCondition(part, problem.step("", builtin("=>", given, part)))
+            for part in list_fair_parts(instance, problem):
+                yield FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
 
 
-def fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
+def list_fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
     """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
     shown = (unfold_head(t, problem.obligation.definitions) for t in conjuncts(term))
     return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]

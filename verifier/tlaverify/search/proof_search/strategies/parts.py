@@ -10,34 +10,34 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builti
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.divide import is_divisible
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import (
+    build_implication,
     claim_of,
-    goal_as_sequent,
-    head_unfolded,
-    implication,
-    terms_assumed,
+    expose_head,
+    list_assumed_terms,
+    open_goal,
 )
 
 
-def conjuncts_of_step(problem: Subgoal) -> Iterator[StepsProof]:
-    """Apply ``parts`` to a primed conjunction. This strategy runs before those that add facts."""
+def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:
+    """Apply ``split_into_parts`` to a primed conjunction. This strategy runs before those that add facts."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
-        yield from parts(problem)
+        yield from split_into_parts(problem)
 
 
-def properties(problem: Subgoal) -> Iterator[StepsProof]:
+def split_properties(problem: Subgoal) -> Iterator[StepsProof]:
     """A step for each liveness property, if the goal says that a specification has several."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is Level.TEMPORAL:
-        claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
+        claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
         if not claim.always and len(claim.other) > 1:
-            goals = (implication(claim.assumed, later) for later in claim.other)
-            yield with_qed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
+            goals = (build_implication(claim.assumed, later) for later in claim.other)
+            yield add_qed(*(problem.write_step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def parts(problem: Subgoal) -> Iterator[StepsProof]:
+def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:
     """SUFFICES for an implication or universal formula; otherwise a step for each conjunct or direction.
 
     ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.
@@ -46,11 +46,11 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
     goal, definitions = obligation.goal, obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
         return
-    sequent = goal_as_sequent(goal, definitions, problem.taken)
+    sequent = open_goal(goal, definitions, problem.is_taken)
     if sequent.context:
-        yield with_qed(problem.step("", sequent, keyword="SUFFICES"))
+        yield add_qed(problem.write_step("", sequent, keyword="SUFFICES"))
         return
-    shown = head_unfolded(goal, definitions)
+    shown = expose_head(goal, definitions)
     if not isinstance(shown, Apply):
         return
     goals = shown.args if is_builtin(shown, "/\\") else ()
@@ -58,8 +58,8 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
         part, whole = unfold_head(shown.args[0], definitions), shown.args[1]
         if isinstance(part, Bind) and part.binder is Binder.MAP:
             each = map_body(part, lambda value: builtin("\\in", value, whole), Binder.FORALL)
-            element = goal_as_sequent(each, definitions, problem.taken)
-            yield with_qed(problem.step("", element, keyword="SUFFICES"))
+            element = open_goal(each, definitions, problem.is_taken)
+            yield add_qed(problem.write_step("", element, keyword="SUFFICES"))
             return
         if is_builtin(part, "\\cup"):
             goals = tuple(builtin("\\subseteq", one, whole) for one in part.args)
@@ -67,4 +67,4 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
         a, b = shown.args
         goals = (builtin("=>", a, b), builtin("=>", b, a))
     if len(goals) > 1:
-        yield with_qed(*(problem.step(n, g) for n, g in enumerate(goals, 1)))
+        yield add_qed(*(problem.write_step(n, g) for n, g in enumerate(goals, 1)))

@@ -26,10 +26,15 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
-from tlaverify.search.proof_search.shapes import fair_step, implication
-from tlaverify.search.proof_search.strategies.induction import every_number
-from tlaverify.search.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.shapes import build_implication, state_fair_step
+from tlaverify.search.proof_search.strategies.induction import quantify_over_numbers
+from tlaverify.search.proof_search.strategies.liveness import (
+    FairnessCondition,
+    LeadsTo,
+    leads_to,
+    list_fairness,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,19 +45,19 @@ class RankingFunction:
     above: Term
 
 
-def by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
     """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
     goal = leads_to(problem)
     if goal is None or not any(f.name == "NatInduction" for f in problem.facts):
         return
-    for fair in fairness(problem, goal.claim):
-        for ranking in _ranking_functions(problem, goal.known):
+    for fair in list_fairness(problem, goal.claim):
+        for ranking in _list_ranking_functions(problem, goal.known):
             if _decreases(problem, goal, fair, ranking):
-                yield _proof_by_rank(problem, goal, ranking)
+                yield _write_proof_by_rank(problem, goal, ranking)
                 return
 
 
-def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[RankingFunction]:
+def _list_ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[RankingFunction]:
     """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
     definitions = problem.obligation.definitions
     for predicate in known:
@@ -69,32 +74,34 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
 
 def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: RankingFunction) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
-    step = fair_step(fair.formula)
+    step = state_fair_step(fair.formula)
 
-    def next_rank(relation: str) -> Term:
+    def state_next_rank(relation: str) -> Term:
         stays = conjunction(
             (builtin("'", goal.before), builtin(relation, builtin("'", ranking.value), ranking.value))
         )
         return builtin("\\/", stays, builtin("'", goal.after))
 
     return (
-        goal.prove_effect(problem, (goal.before, *goal.claim.steps, step), next_rank("<")).is_proved
-        and goal.prove_effect(problem, (goal.before, *goal.claim.steps), next_rank("<=")).is_proved
+        goal.prove_effect(problem, (goal.before, *goal.claim.steps, step), state_next_rank("<")).is_proved
+        and goal.prove_effect(problem, (goal.before, *goal.claim.steps), state_next_rank("<=")).is_proved
         and goal.prove_enabled(problem, step).is_proved
     )
 
 
-def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) -> StepsProof:
+def _write_proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) -> StepsProof:
     """The induction over the rank. Any strategy may prove its open steps."""
-    number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
-    claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
+    number, rank = (Symbol(problem.pick_name(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
+    claim = Symbol(problem.pick_name("H"), Kind.CONSTANT, 1, scope="draft")
     n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above
 
-    def below(bound: Term) -> Term:
+    def state_below(bound: Term) -> Term:
         return builtin("<", ref(rank), bound)
 
     def leads(bound: Term, to: Term) -> Term:
-        return implication(goal.claim.assumed, builtin("~>", conjunction((goal.before, below(bound))), to))
+        return build_implication(
+            goal.claim.assumed, builtin("~>", conjunction((goal.before, state_below(bound))), to)
+        )
 
     def holds(value: Term) -> Term:
         return Apply(claim, (value,))
@@ -103,23 +110,27 @@ def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) ->
     wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
     goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
     known = goal.known
-    within = conjunction((negation(below(Num(0))), below(top)))
-    nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
+    within = conjunction((negation(state_below(Num(0))), state_below(top)))
+    nearer = disjunction((conjunction((goal.before, state_below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
-    return with_qed(
+    return add_qed(
         *number_steps(
             [
-                problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+                problem.write_step(
+                    "", build_implication(goal.claim.assumed, builtin("[]", conjunction(known)))
+                ),
                 problem.define(rank.name, ranking.value),
                 problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
                 DraftStep("", f"HIDE DEF {claim.name}"),
-                problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
-                problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
-                problem.step("", following, with_qed(problem.step(1, leads(more, nearer)))),
-                problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
-                problem.step("", builtin("\\in", top, builtin("Nat"))),
-                problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
+                problem.write_step("", build_implication((*known, goal.before, *goal.not_yet), within)),
+                problem.write_step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+                problem.write_step("", following, add_qed(problem.write_step(1, leads(more, nearer)))),
+                problem.write_step(
+                    "", quantify_over_numbers(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))
+                ),
+                problem.write_step("", builtin("\\in", top, builtin("Nat"))),
+                problem.write_step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
             ]
         )
     )

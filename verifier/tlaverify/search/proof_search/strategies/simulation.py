@@ -15,8 +15,8 @@ from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
 from tlaverify.models.systems.actions import actions_of, disjuncts
 from tlaverify.models.systems.system import Action
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import assumed_action, terms_assumed
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import find_assumed_action, list_assumed_terms
 
 _MAX_ACTIONS: Final = 8
 """The largest number of actions of High, with values for their parameters, that are tried.
@@ -28,18 +28,18 @@ _THOROUGH_SHARE: Final = 0.02
 """Share of the budget for trying one action of High in the thorough pass.  All but one of them are wrong."""
 
 
-def same_name_simulation(problem: Subgoal) -> Iterator[StepsProof]:
+def simulate_by_name(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``[High]_w`` under an assumed action by trying the action of High with the same name."""
     yield from _find_simulated(problem, {0}, _THOROUGH_SHARE)
 
 
-def simulation(problem: Subgoal) -> Iterator[StepsProof]:
+def simulate(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``[High]_w`` without a same-named action: try stuttering, then each action of High."""
     yield from _find_simulated(problem, {1, 2}, _QUICK_SHARE)
 
 
-def thorough_simulation(problem: Subgoal) -> Iterator[StepsProof]:
-    """Like ``simulation``, with a larger budget for each action."""
+def simulate_thoroughly(problem: Subgoal) -> Iterator[StepsProof]:
+    """Like ``simulate``, with a larger budget for each action."""
     yield from _find_simulated(problem, {1, 2}, _THOROUGH_SHARE)
 
 
@@ -48,23 +48,23 @@ def _find_simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator
     if not is_builtin(goal, "[]_"):
         return
     relation, subscript = goal.args
-    taken = assumed_action(problem.obligation)
+    taken = find_assumed_action(problem.obligation)
     if taken is None:
         return
     values = [a for a in taken.args if isinstance(a, Apply) and a.op.kind is Kind.CONSTANT and not a.args]
-    if 0 not in ranks and any(_candidates(problem, relation, taken.op.name, values, {0})):
+    if 0 not in ranks and any(_list_candidates(problem, relation, taken.op.name, values, {0})):
         return
-    candidates = list(islice(_candidates(problem, relation, taken.op.name, values, ranks), _MAX_ACTIONS))
+    candidates = list(islice(_list_candidates(problem, relation, taken.op.name, values, ranks), _MAX_ACTIONS))
     none = () if 0 in ranks else (builtin("UNCHANGED", subscript),)
     steps = (*none, *candidates, *(builtin("[]_", formula, subscript) for formula in candidates))
     for step in steps:
         found = problem.suffices(replace(problem.obligation, goal=step), share=share)
         if found is not None:
-            yield with_qed(problem.step(1, step, problem.by(found)))
+            yield add_qed(problem.write_step(1, step, problem.write_by(found)))
             return
 
 
-def _candidates(
+def _list_candidates(
     problem: Subgoal, relation: Term, name: str, values: Sequence[Term], ranks: Set[int]
 ) -> Iterator[Term]:
     """The actions of ``relation``, with their parameters replaced by some of the values.
@@ -72,7 +72,7 @@ def _candidates(
     ranks  which actions: 0 for the same name, 1 for names that no assumed action has, 2 for all others.
     """
     obligation = problem.obligation
-    steps = (t.args[0] for t in terms_assumed(obligation) if is_builtin(t, "[]_"))
+    steps = (t.args[0] for t in list_assumed_terms(obligation) if is_builtin(t, "[]_"))
     module = problem.theorem.module
     own = {_drop_instance_prefix(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
 

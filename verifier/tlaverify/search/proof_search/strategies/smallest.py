@@ -25,36 +25,38 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import head_unfolded
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import expose_head
 
 
-def smallest(problem: Subgoal) -> Iterator[StepsProof]:
+def pick_smallest(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove an existential goal over a non-empty set of natural numbers."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
         return
-    shown = head_unfolded(obligation.goal, obligation.definitions)
+    shown = expose_head(obligation.goal, obligation.definitions)
     rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
     if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
         return
     domain = shown.bounds[0].domain
     if domain is None or len(shown.bounds) > 1:
         return
-    predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
-    k, m = (fresh(problem.free(name)) for name in ("k", "m"))
+    predicate = Symbol(problem.pick_name("P"), Kind.CONSTANT, 1, scope="draft")
+    k, m = (fresh(problem.pick_name(name)) for name in ("k", "m"))
 
-    def some(holds: Term) -> Term:
+    def state_existence(holds: Term) -> Term:
         return bind(Binder.EXISTS, (Bound(m, builtin("Nat")),), holds)
 
-    number = some(builtin("\\in", ref(m), domain))
+    number = state_existence(builtin("\\in", ref(m), domain))
     if not all(problem.follow([number])):
         return
     smaller = builtin("..", Num(0), builtin("-", ref(m), Num(1)))
     none = bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
     define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
-    first = problem.step(1, some(Apply(predicate, (ref(m),))))
-    least = problem.step(
-        2, some(conjunction((Apply(predicate, (ref(m),)), none))), ByProof((f"<{problem.level}>1", rule.name))
+    first = problem.write_step(1, state_existence(Apply(predicate, (ref(m),))))
+    least = problem.write_step(
+        2,
+        state_existence(conjunction((Apply(predicate, (ref(m),)), none))),
+        ByProof((f"<{problem.level}>1", rule.name)),
     )
-    yield with_qed(define, first, least)
+    yield add_qed(define, first, least)

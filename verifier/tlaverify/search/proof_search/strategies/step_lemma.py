@@ -12,28 +12,28 @@ from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.term import Level, Term, builtin, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import components
-from tlaverify.search.proof_search.lemma import lemma_of
-from tlaverify.search.proof_search.problem import Subgoal, number_steps, with_qed
-from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
-from tlaverify.search.proof_search.strategies.invariance import known_invariants
-from tlaverify.search.proof_search.strategies.strengthen import with_primed
+from tlaverify.search.proof_search.lemma import read_lemma
+from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
+from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, list_assumed_terms
+from tlaverify.search.proof_search.strategies.invariance import list_known_invariants
+from tlaverify.search.proof_search.strategies.strengthen import add_primed
 
 
-def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
+def prove_by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each preserved predicate that implies the goal, starting from the last theorem."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
         return
-    claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
+    claim = claim_of(obligation.goal, list_assumed_terms(obligation), definitions)
     if claim.other or not claim.always or any(level_of(p, definitions) > Level.STATE for p in claim.always):
         return
-    known, goal = known_invariants(claim, problem.facts, definitions), conjunction(claim.always)
+    known, goal = list_known_invariants(claim, problem.facts, definitions), conjunction(claim.always)
     for invariant, bridges in _find_preserved(problem, claim, known):
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
-        first = problem.prove_implication(claim.initially(definitions), known, invariant)
-        respelled = [problem.step("", bridge) for bridge in bridges]
-        yield with_qed(
+        first = problem.prove_implication(claim.list_initial_premises(definitions), known, invariant)
+        respelled = [problem.write_step("", bridge) for bridge in bridges]
+        yield add_qed(
             *number_steps([first, *respelled, problem.prove_implication((invariant,), known, goal)])
         )
 
@@ -46,12 +46,12 @@ def _find_preserved(
     Each comes with ``[Next]_<<x, y>> => [Next]_vars`` if the theorem spells the subscript differently.
     """
     for fact in reversed(problem.facts):
-        lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.ACTION else None
+        lemma = read_lemma(fact.hypothesis.statement) if fact.level is Level.ACTION else None
         if lemma is None or lemma.variables:
             continue
         steps = {p: step for p in lemma.premises for step in claim.steps if _is_same_step(problem, p, step)}
         after = [c.args[0] for c in lemma.conclusions if is_builtin(c, "'")]
-        if steps and {*after} - {*known} and {*lemma.premises} <= {*after, *steps, *with_primed(known)}:
+        if steps and {*after} - {*known} and {*lemma.premises} <= {*after, *steps, *add_primed(known)}:
             yield conjunction(after), [builtin("=>", step, p) for p, step in steps.items() if p != step]
 
 

@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Level, Term, builtin, ref
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-from tlaverify.search.proof_search.facts import symbols_in
+from tlaverify.search.proof_search.facts import collect_symbols
 from tlaverify.search.proof_search.problem import Subgoal
 from tlaverify.search.proof_search.shapes import TemporalGoal
 
@@ -29,12 +29,12 @@ Many of the candidates are not inductive.
 """
 
 
-def with_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
+def add_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
     """The predicates and their primed versions: invariants hold before and after a step."""
     return (*predicates, *(builtin("'", p) for p in predicates))
 
 
-def inductive_predicates(
+def select_inductive_predicates(
     problem: Subgoal,
     claim: TemporalGoal,
     known: Sequence[Term],
@@ -48,16 +48,16 @@ def inductive_predicates(
     quickly  give each predicate one short query.
     """
     definitions = problem.obligation.definitions
-    initially = claim.initially(definitions)
+    initially = claim.list_initial_premises(definitions)
     covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
-    new = (p for p in predicates_in_scope(problem) if p not in covered)
+    new = (p for p in list_predicates_in_scope(problem) if p not in covered)
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
     left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
 
     def find_failing(kept: list[Term]) -> set[Term]:
         after = {p: builtin("'", p) for p in kept}
         return set(kept).difference(
-            _select_preserved(problem, (*kept, *claim.steps, *with_primed(known)), after, quickly)
+            _select_preserved(problem, (*kept, *claim.steps, *add_primed(known)), after, quickly)
         )
 
     return houdini(
@@ -79,11 +79,11 @@ def _select_preserved(
 
 def _has_theorems(problem: Subgoal, predicate: Term) -> bool:
     """Whether the module has action-level theorems that mention all symbols of the predicate."""
-    own = symbols_in((predicate,))
+    own = collect_symbols((predicate,))
     return any(f.level is Level.ACTION and not f.assumed and own <= f.symbols for f in problem.facts)
 
 
-def closed_under_steps(
+def close_under_steps(
     problem: Subgoal,
     claim: TemporalGoal,
     known: Sequence[Term],
@@ -93,7 +93,7 @@ def closed_under_steps(
     """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
     out = [*wanted]
     for predicate in out:  # the loop appends to the list
-        offered = (*(p for p in inductive if p != predicate), *with_primed(known))
+        offered = (*(p for p in inductive if p != predicate), *add_primed(known))
         needed = problem.find_needed((predicate, *claim.steps), offered, builtin("'", predicate))
         if needed is None:
             return tuple(inductive)
@@ -101,7 +101,7 @@ def closed_under_steps(
     return tuple(out)
 
 
-def predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
+def list_predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
     """The state predicates without parameters that are in scope at the theorem."""
     definitions = problem.obligation.definitions
     for entry in problem.theorem.context.scope.names.values():

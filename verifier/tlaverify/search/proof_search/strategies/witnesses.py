@@ -16,30 +16,34 @@ from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.search.proof_search.lemma import HornClause, lemma_of
-from tlaverify.search.proof_search.problem import Subgoal, with_qed
-from tlaverify.search.proof_search.shapes import existential
+from tlaverify.search.proof_search.lemma import HornClause, read_lemma
+from tlaverify.search.proof_search.problem import Subgoal, add_qed
+from tlaverify.search.proof_search.shapes import match_existential
 
 _MAX_WITNESSES: Final = 6
 """The largest number of witnesses that are tried.  Each costs an attempt at the goal."""
 
 
-def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
+def try_witnesses(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as witnesses the terms that theorems place in the goal's domain, starting from the last theorem."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    shown = existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
+    shown = (
+        match_existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
+    )
     if shown is None or (domain := shown.bounds[0].domain) is None:
         return
-    for witness in islice(dict.fromkeys(_elements(problem, domain)), _MAX_WITNESSES):
+    for witness in islice(dict.fromkeys(_list_elements(problem, domain)), _MAX_WITNESSES):
         holds = instantiate(shown, (witness,))
         if all(problem.follow([holds])):
-            yield with_qed(problem.step(1, builtin("\\in", witness, domain)), problem.step(2, holds))
+            yield add_qed(
+                problem.write_step(1, builtin("\\in", witness, domain)), problem.write_step(2, holds)
+            )
             return
 
 
-def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
+def _list_elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
     for fact in reversed(problem.facts):
-        lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
+        lemma = read_lemma(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
         if lemma is None:
             continue
         for said in lemma.conclusions:
@@ -48,7 +52,7 @@ def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
             if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
                 unknown = sorted(element.free - values.keys(), key=lambda s: s.name)
                 for chosen in islice(
-                    permutations(_constants(problem, lemma, unknown), len(unknown)), _MAX_WITNESSES
+                    permutations(_list_constants(problem, lemma, unknown), len(unknown)), _MAX_WITNESSES
                 ):
                     yield substitute(element, {**values, **dict(zip(unknown, chosen, strict=True))})
 
@@ -57,7 +61,7 @@ def _is_defined(term: Term) -> bool:
     return isinstance(term, Apply) and term.op.kind is Kind.DEFINED
 
 
-def _constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
+def _list_constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
     """Find the terms that are known to lie in the domains that the lemma requires for ``unknown``."""
     demands = (p.args[1] for p in lemma.premises if is_builtin(p, "\\in") and p.args[0].free & {*unknown})
     kinds = {t.op for t in demands if isinstance(t, Apply)}

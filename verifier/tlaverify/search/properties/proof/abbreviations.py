@@ -19,8 +19,8 @@ from tlaverify.check.proofs.spelling import instance_of
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, conjunction, is_builtin
-from tlaverify.search.infer.clauses.simplify import without_implied
-from tlaverify.search.properties.proof.titles import subject_of
+from tlaverify.search.infer.clauses.simplify import drop_implied
+from tlaverify.search.properties.proof.titles import find_subject
 from tlaverify.search.properties.ranking.rules import Measure, Position, Ranking
 
 _MIN_SIZE: Final = 5
@@ -36,22 +36,22 @@ class Abbreviations:
 
     def add(self, ranking: Ranking, new_name: Callable[[str], str], write: Callable[[Term], str]) -> None:
         for title, term in _find_repeated(ranking):
-            if len([*subterms(self.folded(term))]) >= _MIN_SIZE:
+            if len([*subterms(self.fold(term))]) >= _MIN_SIZE:
                 name, parameters = new_name(title), sorted(term.free, key=lambda symbol: symbol.name)
                 head = f"{name}({', '.join(p.name for p in parameters)})" if parameters else name
-                body = conjunction(without_implied([*conjuncts(term)]))
+                body = conjunction(drop_implied([*conjuncts(term)]))
                 self.units.append(ModuleUnit("", head, write(body), title=name))
                 self._patterns.append((term, fresh(name, len(parameters)), parameters))
 
-    def folded(self, term: Term) -> Term:
+    def fold(self, term: Term) -> Term:
         """The term with the names, for printing."""
         for pattern, symbol, parameters in self._patterns:
             values = instance_of(pattern, term)
             if values is not None and all(_is_variable(values.get(p)) for p in parameters):
                 return Apply(symbol, tuple(values[p] for p in parameters))
-        return map_children(term, self.folded) if self._patterns else term
+        return map_children(term, self.fold) if self._patterns else term
 
-    def expanded_in(self, units: Iterable[ModuleUnit]) -> Iterator[ModuleUnit]:
+    def expand_in(self, units: Iterable[ModuleUnit]) -> Iterator[ModuleUnit]:
         """Add the names to the DEF lists of the steps that meet them."""
         texts = {}
         for unit in units:
@@ -92,7 +92,7 @@ def _find_repeated(ranking: Ranking) -> Iterator[tuple[str, Term]]:
         if isinstance(component, Measure):
             yield "RankOf" if component.value.free else "RankValue", component.value
         elif isinstance(component, Position):
-            queue = subject_of(component.queue)
+            queue = find_subject(component.queue)
             for part in subterms(component.element):
                 if is_builtin(part, "REC") and part.free <= component.present.free:
                     yield "Awaited", part

@@ -20,7 +20,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, negation, ref
 from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, Liveness
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas
-from tlaverify.search.properties.proof.titles import fact_title
+from tlaverify.search.properties.proof.titles import name_fact
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import (
     Component,
@@ -39,7 +39,7 @@ _MAX_CHAIN: Final = 3
 """A step sums up this many earlier ones, because the cost of PTL is exponential in their number."""
 
 
-def _reason(component: Component) -> str:
+def _describe_reason(component: Component) -> str:
     if isinstance(component, Helpful):
         return Comment.BY_STABILITY if component.fair.taken == FALSE else Comment.BY_FAIRNESS
     return Comment.BY_MONOTONY if isinstance(component, Monotone) else Comment.BY_INDUCTION
@@ -67,7 +67,7 @@ class LivenessProof:
         titles = [
             "Pending",
             *("Supposed" for _ in self._ranking.later),
-            *map(fact_title, self._ranking.components),
+            *map(name_fact, self._ranking.components),
         ]
         self._fact: Final[list[str]] = []
         for k, fact in enumerate(self._facts):
@@ -75,7 +75,7 @@ class LivenessProof:
             self._fact.append("FALSE" if fact == negation(TRUE) else writer.name(f"{titles[k]}{number}"))
         self._given, self._invariant = writer.name("Given"), writer.invariant
         self._steps: Final = [
-            self._text(builtin("[]_", s, writer.system.subscript)) for s in self._claim.steps
+            self._print(builtin("[]_", s, writer.system.subscript)) for s in self._claim.steps
         ]
         self._safety = self._assumed = ""
 
@@ -84,46 +84,46 @@ class LivenessProof:
         w, claim = self._w, self._claim
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
         own = {f.source for f in claim.fair}
-        fair = dict(self._fairness.lemma(f.source) for f in used if f.source not in own)
+        fair = dict(self._fairness.add_lemma(f.source) for f in used if f.source not in own)
         supposed = dict.fromkeys([*(f.source for f in used if f.source in own), *(f for _, f in claim.later)])
         safe = f"[]{self._invariant} /\\ []{w.next}"
-        given = "\n".join(f"/\\ {t}" for t in (safe, *fair.values(), *map(self._text, supposed)))
-        steps.define((self._given, given), *self._definitions())
-        boxed = (self._text(builtin("[]", formula)) for formula in claim.pending)
-        start = " /\\ ".join([self._text(claim.trigger), *boxed, *(f"[]{step}" for step in self._steps)])
+        given = "\n".join(f"/\\ {t}" for t in (safe, *fair.values(), *map(self._print, supposed)))
+        steps.define((self._given, given), *self._list_definitions())
+        boxed = (self._print(builtin("[]", formula)) for formula in claim.pending)
+        start = " /\\ ".join([self._print(claim.trigger), *boxed, *(f"[]{step}" for step in self._steps)])
         statement = f"ASSUME []{self._given} PROVE []~{as_operand(start)}"
-        cited = [steps.add(statement, self._impossible(steps, safe, start), Comment.CONTRADICTION)]
+        cited = [steps.add(statement, self._prove_impossible(steps, safe, start), Comment.CONTRADICTION)]
         for formula in filter(w.has_quantifiers, supposed):
-            statement = f"ASSUME {self._text(formula)} PROVE []{as_operand(self._text(formula))}"
-            cited.append(steps.add(statement, by(steps.upcoming, "PTL", unfold=w.temporal(formula))))
+            statement = f"ASSUME {self._print(formula)} PROVE []{as_operand(self._print(formula))}"
+            cited.append(steps.add(statement, by(steps.upcoming, "PTL", unfold=w.list_temporal(formula))))
         for atom in filter(w.spelling.has_both_signs, dict.fromkeys(subterms(self._part.formula))):
             if atom.free <= self._part.formula.free:
-                cited.append(steps.add(f"{self._text(atom)} <=> ~({self._text(negation(atom))})", OBVIOUS))
-        return steps.qed(by(*cited, self._always, *fair, "PTL", unfold=[self._given, *unfold]))
+                cited.append(steps.add(f"{self._print(atom)} <=> ~({self._print(negation(atom))})", OBVIOUS))
+        return steps.conclude(by(*cited, self._always, *fair, "PTL", unfold=[self._given, *unfold]))
 
-    def _text(self, formula: Term, bounds: Sequence[Bound] = ()) -> str:
-        return self._w.conjunct(formula, (*self._part.bounds, *bounds))
+    def _print(self, formula: Term, bounds: Sequence[Bound] = ()) -> str:
+        return self._w.print_conjunct(formula, (*self._part.bounds, *bounds))
 
-    def _before(self, k: int) -> list[int]:
+    def _list_before(self, k: int) -> list[int]:
         """The numbers of the facts before fact k, without an empty first one."""
         return [i for i in range(k) if i or self._facts[i] != TRUE]
 
-    def _definitions(self) -> Iterator[tuple[str, str]]:
+    def _list_definitions(self) -> Iterator[tuple[str, str]]:
         w = self._w
-        for k in self._before(len(self._facts)):
+        for k in self._list_before(len(self._facts)):
             if k == 0 and self._ranking.kept:  # PTL does not expand it then
-                yield self._fact[k], w.block(self._facts[k])
+                yield self._fact[k], w.print_block(self._facts[k])
             elif k < self._first:
-                yield self._fact[k], w.spelled(self._facts[k], self._part.bounds)
+                yield self._fact[k], w.spell(self._facts[k], self._part.bounds)
             elif self._fact[k] != "FALSE":
                 component = self._ranking.components[k - self._first]
-                yield self._each(k), w.block(component.conclusion)
+                yield self._state_each(k), w.print_block(component.conclusion)
                 if bounds := [
-                    f"\\A {b.symbol.name} \\in {w.line(b.domain)}" for b in component.bounds if b.domain
+                    f"\\A {b.symbol.name} \\in {w.print_line(b.domain)}" for b in component.bounds if b.domain
                 ]:
-                    yield self._fact[k], " : ".join([*bounds, self._each(k)])
+                    yield self._fact[k], " : ".join([*bounds, self._state_each(k)])
 
-    def _each(self, k: int, arguments: Sequence[str] = ()) -> str:
+    def _state_each(self, k: int, arguments: Sequence[str] = ()) -> str:
         """Fact k for one value of its bound variables."""
         names = arguments or [b.symbol.name for b in self._ranking.components[k - self._first].bounds]
         return f"{self._w.name(f'{self._fact[k]}At')}({', '.join(names)})" if names else self._fact[k]
@@ -134,150 +134,165 @@ class LivenessProof:
     def _write_always(self, k: int, formula: str) -> str:
         return f"[][{formula}]_{self._w.subscript}" if self._is_action(k) else f"[]{formula}"
 
-    def _unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
+    def _list_unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
         """The definitions of these facts."""
         for k in (k for k in numbers if self._fact[k] != "FALSE"):
             yield self._fact[k]
             if k >= self._first:
-                yield self._each(k).partition("(")[0]
+                yield self._state_each(k).partition("(")[0]
 
-    def _stage(self, k: int) -> list[str]:
+    def _state_stage(self, k: int) -> list[str]:
         """The formulas that say that the facts before fact k always hold."""
-        return [self._write_always(i, self._fact[i]) for i in self._before(k)]
+        return [self._write_always(i, self._fact[i]) for i in self._list_before(k)]
 
-    def _impossible(self, outer: StepList, safe: str, start: str) -> Draft:
-        steps, self._assumed, last = outer.inner(), outer.upcoming, len(self._facts) - 1
+    def _prove_impossible(self, outer: StepList, safe: str, start: str) -> Draft:
+        steps, self._assumed, last = outer.nest(), outer.upcoming, len(self._facts) - 1
         self._safety = steps.add(safe, by(self._assumed, "PTL", unfold=[self._given]))
-        cited = [steps.add(f"{start} => {first}", self._first_stage(steps)) for first in self._stage(1)]
+        cited = [
+            steps.add(f"{start} => {first}", self._prove_first_stage(steps)) for first in self._state_stage(1)
+        ]
         for k in range(1, last + 1):
             claim = "FALSE" if self._fact[k] == "FALSE" else f"<>{self._write_always(k, self._fact[k])}"
             if k < self._first:
-                cited.append(steps.add(claim, self._later(steps, k)))
+                cited.append(steps.add(claim, self._prove_later(steps, k)))
             else:
-                claim = f"ASSUME {', '.join(self._stage(k))} PROVE {claim}" if self._stage(k) else claim
-                reason = _reason(self._ranking.components[k - self._first])
-                cited.append(steps.add(claim, self._component(steps, k), reason))
+                claim = (
+                    f"ASSUME {', '.join(self._state_stage(k))} PROVE {claim}"
+                    if self._state_stage(k)
+                    else claim
+                )
+                reason = _describe_reason(self._ranking.components[k - self._first])
+                cited.append(steps.add(claim, self._prove_component(steps, k), reason))
             if len(cited) >= _MAX_CHAIN and k < last:
-                stage = " /\\ ".join(self._stage(k + 1))
+                stage = " /\\ ".join(self._state_stage(k + 1))
                 cited = [steps.add(f"{start} => <>({stage})", by(*cited, "PTL"))]
         if "FALSE" not in self._fact:
-            states = [k for k in self._before(last + 1) if not self._is_action(k)]
+            states = [k for k in self._list_before(last + 1) if not self._is_action(k)]
             together = " /\\ ".join(self._fact[k] for k in states) or "TRUE"
-            proof = by(unfold=[*self._state_premises, *self._unfolded_facts(states)])
+            proof = by(unfold=[*self._state_premises, *self._list_unfolded_facts(states)])
             cited.append(
                 steps.add(f"{self._invariant} => ~({together})", proof, Comment.IMPOSSIBLE, self._invariant)
             )
-        return steps.qed(by(self._safety, *cited, "PTL"))
+        return steps.conclude(by(self._safety, *cited, "PTL"))
 
     @property
     def _state_premises(self) -> tuple[str, str]:
         """The definitions by which the invariant implies the premises about single states."""
         return self._w.invariance.whole, self._w.invariance.goal
 
-    def _first_stage(self, outer: StepList) -> Draft:
-        w, steps, ranking, claim, fact = self._w, outer.inner(), self._ranking, self._claim, self._fact[0]
+    def _prove_first_stage(self, outer: StepList) -> Draft:
+        w, steps, ranking, claim, fact = self._w, outer.nest(), self._ranking, self._claim, self._fact[0]
         pairs = zip((claim.trigger, *claim.pending), (ranking.trigger, *ranking.pending), strict=True)
         cited = [step for pair in pairs for step in self._remove_enabled(steps, *pair)]
         if not ranking.kept:
-            return steps.qed(by(*cited, "PTL", unfold=[fact]))
-        pending = [*map(self._text, ranking.pending)]
-        first = " /\\ ".join([self._invariant, self._text(ranking.trigger), *pending])
-        named = w.invariance.scope.definitions([ranking.trigger])
+            return steps.conclude(by(*cited, "PTL", unfold=[fact]))
+        pending = [*map(self._print, ranking.pending)]
+        first = " /\\ ".join([self._invariant, self._print(ranking.trigger), *pending])
+        named = w.invariance.scope.list_definitions([ranking.trigger])
         cited.append(steps.add(f"{first} => {fact}", by(unfold=[*self._state_premises, fact, *named])))
         kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, *(f"({p})'" for p in pending)])
         proof = by(w.invariance.step_lemma, unfold=[self._premises[0], fact])
-        return steps.qed(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
+        return steps.conclude(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
 
     def _remove_enabled(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
-        return [steps.add(f"{self._text(formula)} => {self._text(plain)}", self._w.by_definitions([formula]))]
+        return [
+            steps.add(
+                f"{self._print(formula)} => {self._print(plain)}", self._w.prove_by_definitions([formula])
+            )
+        ]
 
-    def _later(self, outer: StepList, k: int) -> Draft:
-        w, steps, (formula, source) = self._w, outer.inner(), self._claim.later[k - 1]
+    def _prove_later(self, outer: StepList, k: int) -> Draft:
+        w, steps, (formula, source) = self._w, outer.nest(), self._claim.later[k - 1]
         cited = self._remove_enabled(steps, formula, self._facts[k])
-        unfold = [self._given, *self._unfolded_facts([k]), *w.temporal(source)]
-        return steps.qed(by(self._assumed, *cited, "PTL", unfold=unfold))
+        unfold = [self._given, *self._list_unfolded_facts([k]), *w.list_temporal(source)]
+        return steps.conclude(by(self._assumed, *cited, "PTL", unfold=unfold))
 
-    def _component(self, outer: StepList, k: int) -> Draft:
-        w, steps, component = self._w, outer.inner(), self._ranking.components[k - self._first]
-        known, earlier = [self._invariant, w.next], self._before(k)
+    def _prove_component(self, outer: StepList, k: int) -> Draft:
+        w, steps, component = self._w, outer.nest(), self._ranking.components[k - self._first]
+        known, earlier = [self._invariant, w.next], self._list_before(k)
         for i in earlier:
             fact = self._fact[i]
             known += [f"[{fact}]_{w.subscript}"] if self._is_action(i) else [fact, f"{fact}'"]
         now = steps.add(" /\\ ".join(known), by(self._safety, outer.upcoming if earlier else "", "PTL"))
         name = self._premises[k - self._first + bool(self._ranking.kept)]
         premise = steps.add(name, by(now, w.invariance.step_lemma))
-        follows = by(now, premise, unfold=[name, *self._unfolded_facts(earlier)])
+        follows = by(now, premise, unfold=[name, *self._list_unfolded_facts(earlier)])
         if not component.bounds:
-            return self._for_one(steps, k, component, follows, now)
-        each = self._each(k)
+            return self._prove_for_one(steps, k, component, follows, now)
+        each = self._state_each(k)
         if needs_finite_bounds(component):
             settled = w.name("Settled")
             call = f"{settled}({each.partition('(')[2]}"
             steps.define((call, f"<>{self._write_always(k, each)}"))
-            inner = steps.inner()
+            inner = steps.nest()
             inner.suffices(f"<>{self._write_always(k, each)}", by("PTL", unfold=[settled]))
-            proof = self._for_one(inner, k, component, follows, now)
-            return self._for_finitely_many(
-                steps, k, component.bounds, steps.add(w.each(component.bounds, call), proof)
+            proof = self._prove_for_one(inner, k, component, follows, now)
+            return self._prove_for_finitely_many(
+                steps, k, component.bounds, steps.add(w.print_each(component.bounds, call), proof)
             )
         every = steps.add(
-            w.each(component.bounds, each), self._for_one(steps.inner(), k, component, follows, now)
+            w.print_each(component.bounds, each),
+            self._prove_for_one(steps.nest(), k, component, follows, now),
         )
-        return steps.qed(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
+        return steps.conclude(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
 
-    def _for_one(self, steps: StepList, k: int, component: Component, follows: ByProof, now: str) -> Draft:
+    def _prove_for_one(
+        self, steps: StepList, k: int, component: Component, follows: ByProof, now: str
+    ) -> Draft:
         """Prove the component's conclusion for one value of its bound variables."""
         if isinstance(component, Helpful):
-            return self._by_fairness(steps, k, component, follows, now)
-        each = self._each(k)
-        premise, own = steps.add(self._w.block(component.premise), follows), each.partition("(")[0]
+            return self._prove_by_fairness(steps, k, component, follows, now)
+        each = self._state_each(k)
+        premise, own = steps.add(self._w.print_block(component.premise), follows), each.partition("(")[0]
         match component:
             case Monotone():
                 holds = self._w.name("Reached")
-                steps.define((holds, self._w.block(component.predicate)))
+                steps.define((holds, self._w.print_block(component.predicate)))
                 stays = steps.add(f"{holds} => {holds}'", by(premise, unfold=[holds]))
                 same = steps.add(f"({holds} <=> {holds}') => {each}", by(unfold=[holds, own]))
-                return steps.qed(by(stays, same, "PTL"))
+                return steps.conclude(by(stays, same, "PTL"))
             case Measure() | Position() | Shrinking():
-                return self._by_induction(steps, component, premise, each)
+                return self._prove_by_induction(steps, component, premise, each)
 
-    def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, follows: ByProof, now: str) -> Draft:
+    def _prove_by_fairness(
+        self, steps: StepList, k: int, helpful: Helpful, follows: ByProof, now: str
+    ) -> Draft:
         """Lamport's rules WF1 and SF1, for a target that is never reached."""
-        w, fair, each = self._w, helpful.fair, self._each(k)
-        known = [i for i in self._before(k) if not self._is_action(i)]
+        w, fair, each = self._w, helpful.fair, self._state_each(k)
+        known = [i for i in self._list_before(k) if not self._is_action(i)]
         own = [] if each == "FALSE" else [each.partition("(")[0]]
         region = f"~{each} => " if own else ""
-        cited = [self._fair(steps, fair)]
-        effects = [] if fair.taken == FALSE else [self._text(negation(fair.taken), fair.bounds)]
+        cited = [self._state_fair(steps, fair)]
+        effects = [] if fair.taken == FALSE else [self._print(negation(fair.taken), fair.bounds)]
         condition = ""
         if helpful.stable != TRUE:
             stable = f"~{each}"
             if helpful.stable != helpful.region:
-                stable = w.short(helpful.stable)
+                stable = w.print_short(helpful.stable)
                 cited.append(steps.add(region + stable, by(unfold=own)))
             condition, effects = f"{stable} => ", [f"{stable}'", *effects]
         if effects:
             proof = by(*follows.facts, unfold=[*follows.definitions, *own])
             cited.append(steps.add(condition + " /\\ ".join(effects), proof))
         terms = [helpful.region, fair.enabled, *(self._facts[i] for i in known)]
-        proof = w.by_invariant(terms, now, unfold=[*own, *self._unfolded_facts(known)])
-        cited.append(steps.add(region + self._text(fair.enabled, fair.bounds), proof))
-        return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
+        proof = w.prove_by_invariant(terms, now, unfold=[*own, *self._list_unfolded_facts(known)])
+        cited.append(steps.add(region + self._print(fair.enabled, fair.bounds), proof))
+        return steps.conclude(by(self._safety, *cited, "PTL", unfold=w.list_temporal(fair.formula)))
 
-    def _fair(self, outer: StepList, fair: FairAction) -> str:
+    def _state_fair(self, outer: StepList, fair: FairAction) -> str:
         """Add the step that states one fairness condition."""
-        w, steps = self._w, outer.inner()
-        proof: Draft = by(self._assumed, "PTL", unfold=[self._given, *w.temporal(fair.source)])
+        w, steps = self._w, outer.nest()
+        proof: Draft = by(self._assumed, "PTL", unfold=[self._given, *w.list_temporal(fair.source)])
         if w.has_quantifiers(fair.source):
-            source = self._fairness.name(fair.source) or self._text(fair.source, fair.bounds)
+            source = self._fairness.name(fair.source) or self._print(fair.source, fair.bounds)
             every = steps.add(source, by(self._assumed, "PTL", unfold=[self._given]))
-            proof = self._fairness.instance(steps, fair, every)
-        return outer.add(self._text(fair.formula, fair.bounds), proof)
+            proof = self._fairness.prove_instance(steps, fair, every)
+        return outer.add(self._print(fair.formula, fair.bounds), proof)
 
-    def _by_induction(
+    def _prove_by_induction(
         self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str
     ) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
@@ -290,14 +305,18 @@ class LivenessProof:
             typed, premise = self._rank(steps, component, premise, each)
             bound, ranked, witness, names = f"{rank} < {n}", "TRUE", f"{rank} + 1", [below]
         else:
-            queue, length = component.queue, w.line(builtin("Len", component.queue))
+            queue, length = component.queue, w.print_line(builtin("Len", component.queue))
             both = steps.add(f"{self._invariant} /\\ {self._invariant}'", by(self._safety, "PTL"))
-            typed = [steps.add(f"{length} \\in Nat /\\ {length}' \\in Nat", w.by_invariant([queue], both))]
-            bound = w.block(component.at(number))
-            ranked, witness = w.block(component.present), ""
+            typed = [
+                steps.add(f"{length} \\in Nat /\\ {length}' \\in Nat", w.prove_by_invariant([queue], both))
+            ]
+            bound = w.print_block(component.state_at(number))
+            ranked, witness = w.print_block(component.present), ""
             if component.last:
                 bound, ranked, witness = (
-                    w.block(conjunction([builtin("<", Num(0), number), component.all_before(number)])),
+                    w.print_block(
+                        conjunction([builtin("<", Num(0), number), component.state_all_before(number)])
+                    ),
                     "TRUE",
                     f"{length} + 1",
                 )
@@ -307,35 +326,35 @@ class LivenessProof:
             (settles, f"<>[][{each}]_{w.subscript}"),
             (f"{claim}({n})", f"[]({below}({n}) => {settles})"),
         )
-        base = steps.inner()
+        base = steps.nest()
         none = base.add(f"~{below}(0)", by(*typed, unfold=[below]))
-        zero = steps.add(f"{claim}(0)", base.qed(by(none, "PTL", unfold=[claim])))
-        inner = steps.inner()
+        zero = steps.add(f"{claim}(0)", base.conclude(by(none, "PTL", unfold=[claim])))
+        inner = steps.nest()
         lower = inner.add(
             f"{below}({n} + 1) => {below}({n})' \\/ ({below}({n} + 1)' /\\ {each})",
             by(premise, *typed, unfold=names),
         )
         successor = steps.add(
             f"ASSUME NEW {n} \\in Nat PROVE {claim}({n}) => {claim}({n} + 1)",
-            inner.qed(by(lower, "PTL", unfold=[claim, settles])),
+            inner.conclude(by(lower, "PTL", unfold=[claim, settles])),
         )
         every = steps.add(
             f"\\A {n} \\in Nat : {claim}({n})",
             by(zero, successor, f"{w.name(INSTANCES['NaturalsInduction'])}!NatInduction"),
         )
-        inner = steps.inner()
+        inner = steps.nest()
         one = inner.add(f"{claim}({n})", by(every))
         bounded = steps.add(
             f"ASSUME NEW {n} \\in Nat PROVE {below}({n}) => {settles}",
-            inner.qed(by(one, "PTL", unfold=[claim])),
+            inner.conclude(by(one, "PTL", unfold=[claim])),
         )
         if witness:
             start = steps.add(f"{witness} \\in Nat /\\ {below}({witness})", by(*typed, unfold=[below]))
-            return steps.qed(by(steps.add(settles, by(bounded, start)), "PTL", unfold=[settles]))
+            return steps.conclude(by(steps.add(settles, by(bounded, start)), "PTL", unfold=[settles]))
         start = steps.add(f"{some} => \\E {n} \\in Nat : {below}({n})", by(*typed, unfold=[below, some]))
         ends = steps.add(f"{some} => {settles}", by(bounded, start))
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
-        return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
+        return steps.conclude(by(ends, idle, "PTL", unfold=[settles]))
 
     def _rank(
         self, steps: StepList, component: Measure | Shrinking, premise: str, each: str
@@ -343,9 +362,9 @@ class LivenessProof:
         """Define Rank. Returns the steps that it is a natural number, and the step that it does not grow."""
         w, rank, facts = self._w, self._w.name("Rank"), []
         if isinstance(component, Measure):
-            steps.define((rank, w.block(component.rank)))
+            steps.define((rank, w.print_block(component.rank)))
         else:
-            elements, rules = w.operand(component.elements), INSTANCES["FiniteSetTheorems"]
+            elements, rules = w.print_operand(component.elements), INSTANCES["FiniteSetTheorems"]
             steps.define((rank, f"Cardinality({elements})"))
             both = steps.add(f"{self._invariant} /\\ {self._invariant}'", by(self._safety, "PTL"))
             finite = steps.add(
@@ -358,31 +377,31 @@ class LivenessProof:
         claim = f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})"
         return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.partition("(")[0]]))
 
-    def _for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
+    def _prove_for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
         r"""``\A x \in S : <>[]F(x)`` implies ``<>[]\A x \in S : F(x)`` if S is finite."""
         w = self._w
         every, claim, part, x = (w.name(name) for name in ("All", "Eventually", "T", "x"))
         domains = [b.domain for b in bounds if b.domain is not None]
-        whole = " \\X ".join(map(w.operand, domains))
-        one = self._each(k, [x] if len(bounds) == 1 else [f"{x}[{i}]" for i, _ in enumerate(bounds, 1)])
+        whole = " \\X ".join(map(w.print_operand, domains))
+        one = self._state_each(k, [x] if len(bounds) == 1 else [f"{x}[{i}]" for i, _ in enumerate(bounds, 1)])
         steps.define(
             (f"{every}({part})", f"\\A {x} \\in {part} : {one}"),
             (f"{claim}({part})", f"<>{self._write_always(k, f'{every}({part})')}"),
         )
-        inner = steps.inner()
+        inner = steps.nest()
         none = inner.add(f"{every}({{}})", by(unfold=[every]))
-        empty = steps.add(f"{claim}({{}})", inner.qed(by(none, "PTL", unfold=[claim])))
-        inner, more = steps.inner(), f"{part} \\cup {{{x}}}"
+        empty = steps.add(f"{claim}({{}})", inner.conclude(by(none, "PTL", unfold=[claim])))
+        inner, more = steps.nest(), f"{part} \\cup {{{x}}}"
         added = inner.add(f"{every}({part}) /\\ {one} => {every}({more})", by(unfold=[every]))
         own = inner.add(f"{w.name('Settled')}({one.partition('(')[2]}", by(each))
         step = steps.add(
             f"ASSUME NEW {part}, NEW {x} \\in {whole} PROVE {claim}({part}) => {claim}({more})",
-            inner.qed(by(added, own, "PTL", unfold=[claim, w.name("Settled")])),
+            inner.conclude(by(added, own, "PTL", unfold=[claim, w.name("Settled")])),
         )
-        finite = steps.add(f"IsFiniteSet({whole})", w.by_definitions(domains))
+        finite = steps.add(f"IsFiniteSet({whole})", w.prove_by_definitions(domains))
         done = steps.add(
             f"{claim}({whole})",
             by(empty, step, finite, f"{w.name(INSTANCES['FiniteSetTheorems'])}!FS_Induction"),
         )
         fact = steps.add(f"{every}({whole}) => {self._fact[k]}", by(unfold=[every, self._fact[k]]))
-        return steps.qed(by(done, fact, "PTL", unfold=[claim]))
+        return steps.conclude(by(done, fact, "PTL", unfold=[claim]))

@@ -11,12 +11,16 @@ from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
-from tlaverify.search.graph.assumption_units import added_assumption, assumption_name
+from tlaverify.search.graph.assumption_units import name_assumption, write_added_assumption
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.parts import TRUE, Always, Initially
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof
-from tlaverify.search.properties.proof.quantifiers import FairnessLemmas, Quantified, quantified_conjuncts
-from tlaverify.search.properties.proof.titles import part_title, property_title, sketch, with_titles
+from tlaverify.search.properties.proof.quantifiers import (
+    FairnessLemmas,
+    Quantified,
+    list_quantified_conjuncts,
+)
+from tlaverify.search.properties.proof.titles import add_titles, name_part, name_property, sketch
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import Measure, Position, Shrinking, needs_finite_bounds
 from tlaverify.search.properties.reduction import Reduced
@@ -47,41 +51,41 @@ class PropertyPlan:
 def build_property_proof(plan: PropertyPlan) -> tuple[ProofModule, Mapping[str, Term]]:
     """Return the module, and the formulas of ``plan.exact`` by the names of their theorems."""
     builder = _Builder(plan)
-    return builder.module(), builder.exact
+    return builder.write_module(), builder.exact
 
 
 def build_abbreviated_proof(plan: PropertyPlan) -> ProofModule:
     """Like ``build_property_proof``, with names for repeated formulas.  No cached result fits it."""
-    return _Builder(plan).abbreviated()
+    return _Builder(plan).write_abbreviated()
 
 
 class _Builder:
     def __init__(self, plan: PropertyPlan) -> None:
         self._plan, self._invariance = plan, plan.premises
         self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables)
-        self._assumed: Final = {self._w.new_name(assumption_name(f)): f for f in plan.assumed}
+        self._assumed: Final = {self._w.take_name(name_assumption(f)): f for f in plan.assumed}
         self._w.assumed.extend(self._assumed)
         self._always: Final = self._w.name("Invariance")
-        self._title: Final = property_title(plan.formula)
+        self._title: Final = name_property(plan.formula)
         self._fairness: Final = FairnessLemmas(self._w, [b for r in plan.parts for b in r.part.bounds])
         self._steps: Final = {c.formula: c.name for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
 
-    def abbreviated(self) -> ProofModule:
+    def write_abbreviated(self) -> ProofModule:
         w, premises = self._w, {name: formula for formula, name in self._steps.items()}
         for ranking in filter(None, (part.ranking for part in self._plan.parts)):
-            w.abbreviations.add(ranking, w.new_name, w.block)
-        module, units = self.module(), [*w.abbreviations.units]
+            w.abbreviations.add(ranking, w.take_name, w.print_block)
+        module, units = self.write_module(), [*w.abbreviations.units]
         for unit in module.units:
             if (formula := premises.get(unit.name)) is None:
                 units.append(unit)
             else:
                 units.append(
-                    replace(unit, statement=self._invariance.scope.block(w.abbreviations.folded(formula)))
+                    replace(unit, statement=self._invariance.scope.print_block(w.abbreviations.fold(formula)))
                 )
-        return replace(module, units=tuple(w.abbreviations.expanded_in(units)))
+        return replace(module, units=tuple(w.abbreviations.expand_in(units)))
 
-    def module(self) -> ProofModule:
+    def write_module(self) -> ProofModule:
         base = self._invariance.write_module()
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
         counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
@@ -100,80 +104,91 @@ class _Builder:
         ]
         units = (
             replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
-            for u in self._units()
+            for u in self._write_units()
         )
-        premises = with_titles(base.units, self._title, self._plan.parts, self._steps, self._invariance.goal)
+        premises = add_titles(base.units, self._title, self._plan.parts, self._steps, self._invariance.goal)
         return ProofModule(base.name, tuple(extends), (*premises, *instance, *units))
 
-    def _units(self) -> Iterator[ModuleUnit]:
+    def _write_units(self) -> Iterator[ModuleUnit]:
         w, invariance = self._w, self._invariance
         specification, whole = w.specification, invariance.whole
         for name, formula in self._assumed.items():
-            yield added_assumption(name, w.line(formula), self._plan.origin)
+            yield write_added_assumption(name, w.print_line(formula), self._plan.origin)
         for name, formula in self.exact.items():
-            statement = f"ASSUME {whole}, {whole}'\nPROVE  " + w.block(formula).replace("\n", "\n       ")
-            yield ModuleUnit("THEOREM", name, statement, w.by_invariant([formula]))
-        always = f"{w.operand(w.system.init)} /\\ []{w.invariant} /\\ []{w.next}"
+            statement = f"ASSUME {whole}, {whole}'\nPROVE  " + w.print_block(formula).replace(
+                "\n", "\n       "
+            )
+            yield ModuleUnit("THEOREM", name, statement, w.prove_by_invariant([formula]))
+        always = f"{w.print_operand(w.system.init)} /\\ []{w.invariant} /\\ []{w.next}"
         safe = invariance.safe if invariance.restated else ""
         cited = by(
             invariance.initiation, invariance.consecution, safe, "PTL", unfold=invariance.scope.opening
         )
         yield ModuleUnit("LEMMA", self._always, f"{specification} => {always}", cited)
-        theorems = list(self._theorems())  # this finds out which fairness conditions are cited
+        theorems = list(self._write_theorems())  # this finds out which fairness conditions are cited
         yield from self._fairness.units
         yield from theorems
 
-    def _theorems(self) -> Iterator[ModuleUnit]:
+    def _write_theorems(self) -> Iterator[ModuleUnit]:
         """A lemma for each part, and the theorem that joins them."""
         w, formula, parts = self._w, self._plan.formula, self._plan.parts
-        statement, temporal = f"{w.specification} => {w.conjunct(formula, ())}", w.temporal(formula)
-        quantified = list(quantified_conjuncts(w, formula, f"{self._title}For"))
+        statement, temporal = (
+            f"{w.specification} => {w.print_conjunct(formula, ())}",
+            w.list_temporal(formula),
+        )
+        quantified = list(list_quantified_conjuncts(w, formula, f"{self._title}For"))
         if len(parts) == 1 and not w.has_quantifiers(formula):
             yield ModuleUnit(
                 "THEOREM",
                 w.name("Holds"),
                 statement,
-                self._part(parts[0], temporal),
+                self._prove_part(parts[0], temporal),
                 sketch(self._title, parts[0]),
             )
             return
         lemmas: dict[Quantified | None, list[str]] = {}
         for reduced in parts:
-            part, name = reduced.part, w.new_name(part_title(self._title, reduced.part))
-            claim, unfold = w.conjunct(part.formula, part.bounds), w.temporal(part.formula)
-            home = next((q for q in quantified if q.call(part.formula, whole=True)), None)
+            part, name = reduced.part, w.take_name(name_part(self._title, reduced.part))
+            claim, unfold = w.print_conjunct(part.formula, part.bounds), w.list_temporal(part.formula)
+            home = next((q for q in quantified if q.find_call(part.formula, whole=True)), None)
             if home is not None:
-                claim, unfold = home.call(part.formula, whole=True), home.definitions
+                claim, unfold = home.find_call(part.formula, whole=True), home.definitions
                 yield from () if home in lemmas else (home.definition,)
             lemmas.setdefault(home, []).append(name)
-            stated = w.each(part.bounds, f"{w.specification} => {claim}")
-            yield ModuleUnit("LEMMA", name, stated, self._part(reduced, unfold), sketch(self._title, reduced))
+            stated = w.print_each(part.bounds, f"{w.specification} => {claim}")
+            yield ModuleUnit(
+                "LEMMA", name, stated, self._prove_part(reduced, unfold), sketch(self._title, reduced)
+            )
         steps, cited = StepList(), lemmas.get(None, [])
         named = [q for q in quantified if q in lemmas]
         for one in named:
             cited.append(steps.add(f"{w.specification} => {one.text}", by(*lemmas[one], unfold=one.sets)))
         if not w.has_quantifiers(formula, [q.term for q in named]):
             cited.append("PTL")
-        proof = steps.qed(by(*cited, unfold=[*temporal, *(q.definition.identifier for q in named)]))
+        proof = steps.conclude(by(*cited, unfold=[*temporal, *(q.definition.identifier for q in named)]))
         yield ModuleUnit("THEOREM", w.name("Holds"), statement, proof)
 
-    def _part(self, reduced: Reduced, unfold: Sequence[str]) -> Draft:
+    def _prove_part(self, reduced: Reduced, unfold: Sequence[str]) -> Draft:
         """``unfold`` names the definitions that hide the part's formula."""
         w, part, steps = self._w, reduced.part, StepList()
         premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):
             init, predicate = w.system.init, part.claim.predicate
-            statement = f"{w.operand(init)} /\\ {w.invariant} => {w.conjunct(predicate, part.bounds)}"
-            cited = [steps.add(statement, w.by_invariant([init, predicate]))]
+            statement = (
+                f"{w.print_operand(init)} /\\ {w.invariant} => {w.print_conjunct(predicate, part.bounds)}"
+            )
+            cited = [steps.add(statement, w.prove_by_invariant([init, predicate]))]
         elif isinstance(part.claim, Always):
-            cited = self._safety(steps, reduced, part.claim, premises)
+            cited = self._prove_safety(steps, reduced, part.claim, premises)
         else:
             return LivenessProof(w, reduced, self._always, premises, self._fairness).prove(steps, unfold)
-        return steps.qed(by(self._always, *cited, "PTL", unfold=unfold))
+        return steps.conclude(by(self._always, *cited, "PTL", unfold=unfold))
 
-    def _safety(self, steps: StepList, reduced: Reduced, claim: Always, premises: Sequence[str]) -> list[str]:
+    def _prove_safety(
+        self, steps: StepList, reduced: Reduced, claim: Always, premises: Sequence[str]
+    ) -> list[str]:
         w, invariance, system, bounds = self._w, self._invariance, self._w.system, reduced.part.bounds
-        formula, known = w.conjunct(claim.formula, bounds), f"{w.invariant} /\\ {w.next}"
+        formula, known = w.print_conjunct(claim.formula, bounds), f"{w.invariant} /\\ {w.next}"
         unfold = [invariance.whole, invariance.goal, *premises] if reduced.states else premises
         if reduced.mapped:
             abstract = reduced.mapped[0].abstract
@@ -182,22 +197,21 @@ class _Builder:
                 *above_actions(system.next, system.actions, system.definitions),
                 *above_actions(claim.formula, actions, system.definitions),
             ]
-            unchanged = f"UNCHANGED {w.subscript} => UNCHANGED {w.operand(abstract.args[1])}"
+            unchanged = f"UNCHANGED {w.subscript} => UNCHANGED {w.print_operand(abstract.args[1])}"
             stutters = steps.add(
-                unchanged, by(unfold=invariance.scope.definitions([system.subscript, abstract.args[1]]))
+                unchanged, by(unfold=invariance.scope.list_definitions([system.subscript, abstract.args[1]]))
             )
             every = " /\\ ".join(dict.fromkeys(premises))
             split = (a.action.formula for a in reduced.mapped if a.case)
             above += dict.fromkeys(call.op for call in split if isinstance(call, Apply))
             cases = steps.add(
                 f"{w.next} /\\ {every} => {formula}",
-                by(stutters, unfold=[*premises, *invariance.scope.called(above)]),
+                by(stutters, unfold=[*premises, *invariance.scope.name_symbols(above)]),
             )
             return [cases, invariance.step_lemma]
         if reduced.stable != TRUE:
-            stable = as_operand(w.spelled(reduced.stable, bounds))
-            formula = (
-                f"({w.conjunct(claim.trigger, bounds)} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
-            )
-        tables = [steps.add(w.line(fact), w.by_definitions([fact])) for fact in reduced.tables]
+            stable = as_operand(w.spell(reduced.stable, bounds))
+            trigger = w.print_conjunct(claim.trigger, bounds)
+            formula = f"({trigger} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
+        tables = [steps.add(w.print_line(fact), w.prove_by_definitions([fact])) for fact in reduced.tables]
         return [steps.add(f"{known} => {formula}", by(invariance.step_lemma, *tables, unfold=unfold))]

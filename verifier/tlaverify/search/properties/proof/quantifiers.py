@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Bind, Binder, Bound, Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.properties.parts import FairAction
-from tlaverify.search.properties.proof.titles import subject_of
+from tlaverify.search.properties.proof.titles import find_subject
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
 
 
@@ -42,29 +42,29 @@ class Quantified:
             groups = ", ".join(phrase.editor.source(group) for group in node.binds)
             if "\n" in groups:  # the prefix is put in the middle of lines
                 groups = ", ".join(
-                    f"{b.symbol.name} \\in {writer.line(b.domain)}" for b in bounds if b.domain
+                    f"{b.symbol.name} \\in {writer.print_line(b.domain)}" for b in bounds if b.domain
                 )
             node, self.prefix = node.body, f"{self.prefix}\\A {groups} : "
-        name = writer.new_name(title)
+        name = writer.take_name(title)
         self.head: Final = f"{name}({', '.join(b.symbol.name for b in self.bounds)})"
         self.text: Final = self.prefix + self.head
-        body = phrase.editor.quotation(node) or writer.spelled(self._body, self.bounds)
+        body = phrase.editor.quotation(node) or writer.spell(self._body, self.bounds)
         self.definition: Final = ModuleUnit("", self.head, body)
-        self.definitions: Final = (name, *writer.temporal(self._body))
-        self.sets: Final = writer.listed_sets(term)
+        self.definitions: Final = (name, *writer.list_temporal(self._body))
+        self.sets: Final = writer.name_listed_sets(term)
 
-    def call(self, formula: Term, whole: bool = False) -> str:
+    def find_call(self, formula: Term, whole: bool = False) -> str:
         """The call that has the formula as a conjunct, or as its ``whole`` body; empty if there is none."""
         definitions = self._w.system.definitions
         for part in [self._body] if whole else all_conjuncts(self._body, definitions):
             values = instance_of(unfold_head(part, definitions), formula)
             if values is not None and all(b.symbol in values for b in self.bounds):
-                arguments = ", ".join(self._w.line(values[b.symbol]) for b in self.bounds)
+                arguments = ", ".join(self._w.print_line(values[b.symbol]) for b in self.bounds)
                 return f"{self.definition.identifier}({arguments})"
         return ""
 
 
-def quantified_conjuncts(writer: ProofWriter, formula: Term, title: str) -> Iterator[Quantified]:
+def list_quantified_conjuncts(writer: ProofWriter, formula: Term, title: str) -> Iterator[Quantified]:
     """The conjuncts that quantify over a temporal formula, and whose text is known."""
     definitions = writer.system.definitions
     for part in (unfold_head(c, definitions) for c in all_conjuncts(formula, definitions)):
@@ -94,24 +94,24 @@ class FairnessLemmas:
         self._lemmas: Final[dict[Term, tuple[str, str]]] = {}
         self._named: Final[dict[Term, tuple[str, Quantified]]] = {}
 
-    def lemma(self, source: Term) -> tuple[str, str]:
+    def add_lemma(self, source: Term) -> tuple[str, str]:
         """The name of the lemma, and the text of F."""
         if source not in self._lemmas:
             w, steps = self._w, StepList()
-            quantified = next(quantified_conjuncts(w, source, "Fair"), None)
-            text, unfold = w.line(source), [*w.invariance.scope.opening, *w.temporal(source)]
+            quantified = next(list_quantified_conjuncts(w, source, "Fair"), None)
+            text, unfold = w.print_line(source), [*w.invariance.scope.opening, *w.list_temporal(source)]
             if quantified is not None:
-                text = w.new_name("AllFair")
+                text = w.take_name("AllFair")
                 self._named[source] = text, quantified
                 self.units.extend((quantified.definition, ModuleUnit("", text, quantified.text)))
-                proof = self._always(steps, text, quantified, unfold)
+                proof = self._prove_always(steps, text, quantified, unfold)
             elif w.has_quantifiers(source):
                 text = as_operand(text)
-                kept = by(steps.upcoming, "PTL", unfold=w.temporal(source))
-                proof = steps.qed(by(steps.add(f"ASSUME {text} PROVE []{text}", kept), unfold=unfold))
+                kept = by(steps.upcoming, "PTL", unfold=w.list_temporal(source))
+                proof = steps.conclude(by(steps.add(f"ASSUME {text} PROVE []{text}", kept), unfold=unfold))
             else:
-                text, proof = w.conjunct(source, self._declared), by("PTL", unfold=unfold)
-            name = w.new_name(f"{text}Always" if quantified else f"{subject_of(source)}Fairness")
+                text, proof = w.print_conjunct(source, self._declared), by("PTL", unfold=unfold)
+            name = w.take_name(f"{text}Always" if quantified else f"{find_subject(source)}Fairness")
             self.units.append(ModuleUnit("LEMMA", name, f"{w.specification} => []{text}", proof))
             self._lemmas[source] = name, text
         return self._lemmas[source]
@@ -120,22 +120,22 @@ class FairnessLemmas:
         """The name that the lemma has given to a quantified conjunct; empty if it has none."""
         return self._named[source][0] if source in self._named else ""
 
-    def instance(self, steps: StepList, fair: FairAction, every: str) -> Draft:
+    def prove_instance(self, steps: StepList, fair: FairAction, every: str) -> Draft:
         """Derive the condition from the step ``every``, which states its source."""
         if fair.source not in self._named:
-            return steps.qed(by(every, unfold=self._w.temporal(fair.source)))
+            return steps.conclude(by(every, unfold=self._w.list_temporal(fair.source)))
         name, quantified = self._named[fair.source]
-        if not (call := quantified.call(fair.formula)):
-            return steps.qed(by(every, unfold=[name, *quantified.definitions, *quantified.sets]))
+        if not (call := quantified.find_call(fair.formula)):
+            return steps.conclude(by(every, unfold=[name, *quantified.definitions, *quantified.sets]))
         one = steps.add(call, by(every, unfold=[name, *quantified.sets]))
-        return steps.qed(by(one, "PTL", unfold=quantified.definitions))
+        return steps.conclude(by(one, "PTL", unfold=quantified.definitions))
 
-    def _always(self, steps: StepList, name: str, quantified: Quantified, unfold: list[str]) -> Draft:
+    def _prove_always(self, steps: StepList, name: str, quantified: Quantified, unfold: list[str]) -> Draft:
         w, head, boxed = self._w, quantified.head, f"{quantified.prefix}[]{quantified.head}"
         stated = steps.add(
             f"{w.specification} => {name}", by("PTL", unfold=[*unfold, name, *quantified.definitions])
         )
-        claim = f"ASSUME {w.new(quantified.bounds)}, {head} PROVE []{head}"
+        claim = f"ASSUME {w.print_new(quantified.bounds)}, {head} PROVE []{head}"
         each = steps.add(claim, by(steps.upcoming, "PTL", unfold=quantified.definitions))
         every = steps.add(f"{name} => {boxed}", by(each, unfold=[name]))
-        return steps.qed(by(stated, every, steps.add(f"({boxed}) => []{name}", by(unfold=[name]))))
+        return steps.conclude(by(stated, every, steps.add(f"({boxed}) => []{name}", by(unfold=[name]))))

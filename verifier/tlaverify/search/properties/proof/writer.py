@@ -26,7 +26,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.invariance.proof import InvariantProof
-from tlaverify.search.properties.parts import listed
+from tlaverify.search.properties.parts import list_elements
 from tlaverify.search.properties.proof.abbreviations import Abbreviations
 
 _WIDTH: Final = 80
@@ -66,10 +66,10 @@ class StepList:
         self._steps.append(DraftStep("", "DEFINE " + "\n       ".join(rows), defines=tuple(bodies.items())))
         self._steps.append(DraftStep("", "HIDE DEF " + ", ".join(bodies)))
 
-    def inner(self) -> StepList:
+    def nest(self) -> StepList:
         return StepList(self._level + 1)
 
-    def qed(self, proof: Draft) -> Draft:
+    def conclude(self, proof: Draft) -> Draft:
         return StepsProof((*self._steps, DraftStep("", "QED", proof))) if self._steps else proof
 
 
@@ -102,89 +102,94 @@ class ProofWriter:
         self._local: Final = {*variables, *self.assumed}
         self._taken: Final = invariance.scope.taken.difference(invariance.scope.optional.values())
         self._chosen: Final[dict[str, str]] = {}
-        self.specification: Final = invariance.scope.specification_without(self._local)
-        subscript = self.line(self.system.subscript)
+        self.specification: Final = invariance.scope.print_specification(self._local)
+        subscript = self.print_line(self.system.subscript)
         is_plain = subscript.isidentifier() or is_builtin(self.system.subscript, "<<>>")
         self.subscript: Final = subscript if is_plain else f"({subscript})"
-        self.next: Final = f"[{self.line(self.system.next)}]_{self.subscript}"
+        self.next: Final = f"[{self.print_line(self.system.next)}]_{self.subscript}"
 
     def name(self, preferred: str) -> str:
         """A name that nothing else has; the same for each call."""
         if preferred not in self._chosen:
-            self._chosen[preferred] = self.new_name(preferred)
+            self._chosen[preferred] = self.take_name(preferred)
         return self._chosen[preferred]
 
-    def new_name(self, preferred: str) -> str:
+    def take_name(self, preferred: str) -> str:
         """A name that nothing else has; another one for each call."""
         name = free_name(preferred, lambda n: n in self._taken or n in self._local, first=2)
         self._local.add(name)
         return name
 
-    def line(self, term: Term) -> str:
+    def print_line(self, term: Term) -> str:
         return show(term, ONE_LINE, avoid=self._local, names=self._names)
 
-    def block(self, term: Term) -> str:
-        return show(self.abbreviations.folded(term), _WIDTH, avoid=self._local, names=self._names)
+    def print_block(self, term: Term) -> str:
+        return show(self.abbreviations.fold(term), _WIDTH, avoid=self._local, names=self._names)
 
-    def operand(self, term: Term) -> str:
-        return as_operand(self.line(term))
+    def print_operand(self, term: Term) -> str:
+        return as_operand(self.print_line(term))
 
-    def short(self, term: Term) -> str:
-        """Like ``operand``, with the abbreviations."""
-        return self.operand(self.abbreviations.folded(term))
+    def print_short(self, term: Term) -> str:
+        """Like ``print_operand``, with the abbreviations."""
+        return self.print_operand(self.abbreviations.fold(term))
 
-    def spelled(self, term: Term, bounds: Iterable[Bound]) -> str:
+    def spell(self, term: Term, bounds: Iterable[Bound]) -> str:
         """A formula for PTL, in the user's spelling. ``bounds`` are the variables that are declared there."""
-        return self.spelling.line(term, self.line, {b.symbol.name for b in bounds}.__contains__)
+        return self.spelling.line(term, self.print_line, {b.symbol.name for b in bounds}.__contains__)
 
-    def conjunct(self, term: Term, bounds: Iterable[Bound]) -> str:
-        r"""Like ``spelled``, as an operand of ``/\`` or ``=>``."""
-        text = self.spelled(term, bounds)
+    def print_conjunct(self, term: Term, bounds: Iterable[Bound]) -> str:
+        r"""Like ``spell``, as an operand of ``/\`` or ``=>``."""
+        text = self.spell(term, bounds)
         # The user's text of an atom may end in an IF, a CHOOSE or a CASE without parentheses.
-        is_quoted = text != self.line(term) and self.spelling.phrase(term) is not None
+        is_quoted = text != self.print_line(term) and self.spelling.phrase(term) is not None
         return text if is_builtin_of(term, _TIGHT) and not is_quoted else as_operand(text)
 
-    def new(self, bounds: Sequence[Bound]) -> str:
+    def print_new(self, bounds: Sequence[Bound]) -> str:
         """``NEW p \\in S, NEW q \\in T``."""
-        return ", ".join(f"NEW {b.symbol.name} \\in {self.line(b.domain)}" for b in bounds if b.domain)
+        return ", ".join(f"NEW {b.symbol.name} \\in {self.print_line(b.domain)}" for b in bounds if b.domain)
 
-    def each(self, bounds: Sequence[Bound], claim: str) -> str:
-        return f"ASSUME {self.new(bounds)} PROVE {claim}" if bounds else claim
+    def print_each(self, bounds: Sequence[Bound], claim: str) -> str:
+        return f"ASSUME {self.print_new(bounds)} PROVE {claim}" if bounds else claim
 
-    def by_definitions(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
+    def prove_by_definitions(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Cite the facts and the assumptions, and unfold all definitions under the terms."""
         terms = list(terms)
         used = symbols_in(conjunction(terms), self.system.definitions)
         pragmas = ["ExpandENABLED"] if any(s.name == "ENABLED" for s in used) else []
         return by(
-            *facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.scope.definitions(terms))
+            *facts, *self.assumed, *pragmas, unfold=(*unfold, *self.invariance.scope.list_definitions(terms))
         )
 
-    def by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
-        """Like ``by_definitions``, for a step that also needs the invariant."""
+    def prove_by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
+        """Like ``prove_by_definitions``, for a step that also needs the invariant."""
         invariance = self.invariance
         own = invariance.list_definitions(invariance.graph.conjuncts)
-        return self.by_definitions(terms, *facts, unfold=(*unfold, invariance.whole, *own))
+        return self.prove_by_definitions(terms, *facts, unfold=(*unfold, invariance.whole, *own))
 
-    def temporal(self, *terms: Term) -> tuple[str, ...]:
+    def list_temporal(self, *terms: Term) -> tuple[str, ...]:
         """The names of the temporal definitions under the terms, and of the sets that are spelt out."""
-        return (*self.invariance.scope.called(self._temporal(terms)), *self.listed_sets(*terms))
+        return (
+            *self.invariance.scope.name_symbols(self._list_temporal(terms)),
+            *self.name_listed_sets(*terms),
+        )
 
-    def listed_sets(self, *terms: Term) -> tuple[str, ...]:
+    def name_listed_sets(self, *terms: Term) -> tuple[str, ...]:
         """The definitions of the sets of temporal quantifiers whose elements get a part each."""
-        domains = (b.domain for t in self._quantifiers(terms) for b in t.bounds)
-        return self.invariance.scope.definitions(d for d in domains if d and listed(d, self.system))
+        domains = (b.domain for t in self._list_quantifiers(terms) for b in t.bounds)
+        return self.invariance.scope.list_definitions(
+            d for d in domains if d and list_elements(d, self.system)
+        )
 
     def has_quantifiers(self, term: Term, ignored: Iterable[Term] = ()) -> bool:
         """Whether a quantifier over a temporal formula puts the term beyond propositional temporal logic."""
-        return not {*self._quantifiers([term])} <= {*self._quantifiers([*ignored])}
+        return not {*self._list_quantifiers([term])} <= {*self._list_quantifiers([*ignored])}
 
-    def _temporal(self, terms: Sequence[Term]) -> list[Symbol]:
+    def _list_temporal(self, terms: Sequence[Term]) -> list[Symbol]:
         used = symbols_in(conjunction(terms), self.system.definitions)
         return [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
 
-    def _quantifiers(self, terms: Sequence[Term]) -> list[Bind]:
+    def _list_quantifiers(self, terms: Sequence[Term]) -> list[Bind]:
         definitions = self.system.definitions
-        bodies = (*terms, *(definitions[s].body for s in self._temporal(terms) if s in definitions))
+        bodies = (*terms, *(definitions[s].body for s in self._list_temporal(terms) if s in definitions))
         binders = (t for body in bodies for t in subterms(body) if isinstance(t, Bind))
         return [t for t in binders if level_of(t, definitions) is Level.TEMPORAL]

@@ -21,9 +21,9 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.properties.enabling import guard_of, without_enabled
+from tlaverify.search.properties.enabling import eliminate_enabled, extract_guard
 from tlaverify.search.properties.graphs import StepTable
-from tlaverify.search.properties.parts import TRUE, FairAction, Liveness, for_some, primed
+from tlaverify.search.properties.parts import TRUE, FairAction, Liveness, for_some, prime
 from tlaverify.search.properties.ranking.rules import (
     Component,
     Helpful,
@@ -65,8 +65,10 @@ class RankingLearner:
         vocabulary: RankingVocabulary,
     ) -> None:
         self._system, self._bounds, self._table, self._vocabulary = system, bounds, table, vocabulary
-        trigger, *pending = (without_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending))
-        later = tuple(without_enabled(formula, system.definitions) for formula, _ in claim.later)
+        trigger, *pending = (
+            eliminate_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending)
+        )
+        later = tuple(eliminate_enabled(formula, system.definitions) for formula, _ in claim.later)
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
         self._steps: Final = conjunction(claim.steps)
         self._excluded: Final[dict[Component, int]] = {}
@@ -78,7 +80,7 @@ class RankingLearner:
 
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
-        fairness = [*(one for fair in fairness for one in fair.instances(self._bounds)), *fairness]
+        fairness = [*(one for fair in fairness for one in fair.list_instances(self._bounds)), *fairness]
         helpful = [h for fair in fairness if (h := self._make_helpful(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
@@ -111,9 +113,13 @@ class RankingLearner:
 
     def list_unranked_actions(self) -> tuple[str, ...]:
         """After ``learn`` has failed: the actions whose steps may repeat for ever, as far as it can tell."""
-        moving = self._unranked & self._table.truth(builtin("UNCHANGED", self._system.subscript)).false
+        moving = (
+            self._unranked & self._table.compute_truth(builtin("UNCHANGED", self._system.subscript)).false
+        )
         actions = (
-            action for action in self._system.actions if moving & self._table.truth(action.closed).true
+            action
+            for action in self._system.actions
+            if moving & self._table.compute_truth(action.closed).true
         )
         return tuple(dict.fromkeys(action.name for action in actions))
 
@@ -126,25 +132,27 @@ class RankingLearner:
 
     def _find_falsifying(self, table: StepTable, fact: Term) -> int:
         """The steps on which an action is false, or before or after which a state predicate is false."""
-        false = table.truth(fact).false
+        false = table.compute_truth(fact).false
         return (
             false
             if mentions_next(fact, self._system.definitions)
-            else false | table.truth(primed(fact)).false
+            else false | table.compute_truth(prime(fact)).false
         )
 
     def _select_inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
         """The largest set of candidates that hold from the trigger on, without those that always hold."""
-        table, pending = self._table, self._table.truth(conjunction(self._empty.pending)).true
-        triggered = pending & table.truth(self._empty.trigger).true
+        table, pending = self._table, self._table.compute_truth(conjunction(self._empty.pending)).true
+        triggered = pending & table.compute_truth(self._empty.trigger).true
         kept = [
-            c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true
+            c
+            for c in candidates
+            if not triggered & ~table.compute_truth(c).true and pending & ~table.compute_truth(c).true
         ]
-        steps = pending & table.truth(primed(conjunction(self._empty.pending))).true
-        steps &= ~table.truth(self._steps).false
+        steps = pending & table.compute_truth(prime(conjunction(self._empty.pending))).true
+        steps &= ~table.compute_truth(self._steps).false
         while True:
-            inside = steps & table.truth(conjunction(kept)).true
-            preserved = [c for c in kept if not inside & ~table.truth(primed(c)).true]
+            inside = steps & table.compute_truth(conjunction(kept)).true
+            preserved = [c for c in kept if not inside & ~table.compute_truth(prime(c)).true]
             if preserved == kept:
                 return tuple(dict.fromkeys(kept))
             kept = preserved
@@ -154,10 +162,10 @@ class RankingLearner:
         candidates = chain(
             (h for h in helpful if not needs_finite_bounds(h)),
             self._list_measures(left, quantified=False),
-            (c for h in helpful if not needs_finite_bounds(h) for c in self._with_cases(h)),
+            (c for h in helpful if not needs_finite_bounds(h) for c in self._add_cases(h)),
             self._list_monotone(quantified=False),
             self._list_measures_with_cases(left, quantified=False),
-            (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._with_cases(h))),
+            (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._add_cases(h))),
             self._list_measures(left, quantified=True),
             self._list_monotone(quantified=True),
             self._list_shrinking(),
@@ -169,17 +177,17 @@ class RankingLearner:
 
     def _excludes(self, component: Component) -> int:
         if component not in self._excluded:
-            table = self._table.under(component.bounds)
+            table = self._table.extend(component.bounds)
             self._excluded[component] = table.to_parent(self._find_falsifying(table, component.conclusion))
         return self._excluded[component]
 
     def _breaks(self, component: Component) -> int:
         """The steps on which the premise is not true, or on which the conclusion has no value."""
         if component not in self._broken:
-            table = self._table.under(component.bounds)
-            defined = sum(table.truth(component.conclusion))
+            table = self._table.extend(component.bounds)
+            defined = sum(table.compute_truth(component.conclusion))
             self._broken[component] = table.to_parent(
-                table.every & ~(table.truth(component.premise).true & defined)
+                table.every & ~(table.compute_truth(component.premise).true & defined)
             )
         return self._broken[component]
 
@@ -208,17 +216,19 @@ class RankingLearner:
         if fair not in self._helpful:
             self._helpful[fair], definitions = None, self._system.definitions
             with suppress(NotExplored):
-                table, guard = self._table.under(fair.bounds), guard_of(fair.taken, definitions)
+                table, guard = self._table.extend(fair.bounds), extract_guard(fair.taken, definitions)
                 if not is_builtin(fair.enabled, "ENABLED") or not table.is_enabled(guard, fair.taken):
-                    guard = without_enabled(fair.enabled, definitions)
+                    guard = eliminate_enabled(fair.enabled, definitions)
                 self._helpful[fair] = Helpful(fair, guard)
         return self._helpful[fair]
 
-    def _with_cases(self, helpful: Helpful) -> list[Helpful]:
+    def _add_cases(self, helpful: Helpful) -> list[Helpful]:
         if helpful.fair not in self._cases:
-            table, given = self._table.under(helpful.bounds), (*helpful.bounds, *self._bounds)
+            table, given = self._table.extend(helpful.bounds), (*helpful.bounds, *self._bounds)
             atoms = [
-                t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
+                t
+                for p in self._vocabulary.predicates
+                for _, t in self._vocabulary.list_instances(p, table, given)
             ]
             atoms += [p.present for p in self._positions[False] if not p.last]
             atoms += self._list_identities(helpful.bounds)
@@ -260,19 +270,19 @@ class RankingLearner:
         """Measures under the predicates that the remaining steps do not make true."""
         cases: dict[tuple[Bound, ...], list[Term]] = {}
 
-        def stable(bounds: tuple[Bound, ...]) -> list[Term]:
+        def list_stable(bounds: tuple[Bound, ...]) -> list[Term]:
             if bounds not in cases:
-                table = self._table.under(bounds)
+                table = self._table.extend(bounds)
                 steps = table.from_parent(left)
                 atoms = self._list_identities(bounds)
                 atoms += (
                     a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
                 )
                 found = {
-                    steps & table.truth(t).true: t
+                    steps & table.compute_truth(t).true: t
                     for a in reversed(atoms)
                     for t in (a, negation(a))
-                    if not steps & table.truth(primed(t)).true & ~table.truth(t).true
+                    if not steps & table.compute_truth(prime(t)).true & ~table.compute_truth(t).true
                 }
                 cases[bounds] = [t for bits, t in reversed(found.items()) if bits not in (0, steps)][
                     :_MAX_CASES
@@ -280,11 +290,11 @@ class RankingLearner:
             return cases[bounds]
 
         for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
-            for case in stable(bounds):
+            for case in list_stable(bounds):
                 yield from self._rank_labels(left, quantified, case, bounds)
         for measure in self._numbers[quantified]:
             if left & self._excludes(measure):
-                yield from (replace(measure, case=case) for case in stable(measure.bounds))
+                yield from (replace(measure, case=case) for case in list_stable(measure.bounds))
 
     def _rank_labels(
         self, left: int, quantified: bool, case: Term = TRUE, only: tuple[Bound, ...] | None = None
@@ -293,9 +303,9 @@ class RankingLearner:
         for (bounds, label), values in self._labels[quantified]:
             if only not in (None, bounds):
                 continue
-            table = self._table.under(bounds)
+            table = self._table.extend(bounds)
             later = self._find_later_values(
-                table, label, values, table.from_parent(left) & table.truth(case).true
+                table, label, values, table.from_parent(left) & table.compute_truth(case).true
             )
             cycles = {v: frozenset(w for w in later[v] if v in later[w]) for v in later}
             below = {cycles[v]: {cycles[w] for w in later[v]} - {cycles[v]} for v in later}
@@ -320,8 +330,8 @@ class RankingLearner:
         steps = self._find_first_steps(replace(self._empty, later=()))
         for (_, label), values in self._labels[False]:
             later = self._find_later_values(table, label, values, steps)
-            triggered = steps & table.truth(self._empty.trigger).true
-            first = (v for v in later if triggered & table.truth(builtin("=", label, v)).true)
+            triggered = steps & table.compute_truth(self._empty.trigger).true
+            first = (v for v in later if triggered & table.compute_truth(builtin("=", label, v)).true)
             reached = {w for v in first for w in later[v]}
             yield _test_label(label, [v for v in values if v in reached])
 
@@ -329,7 +339,7 @@ class RankingLearner:
         """Existential candidates: some process satisfies a literal, or is at or after a given label."""
         steps = self._find_first_steps(replace(self._empty, later=()))
         for (bounds, label), values in self._labels[True]:
-            table = self._table.under(bounds)
+            table = self._table.extend(bounds)
             for later in self._find_later_values(table, label, values, table.from_parent(steps)).values():
                 yield for_some(bounds, _test_label(label, [v for v in values if v in later]))
         for bounds, atom in self._atoms[True]:
@@ -340,8 +350,10 @@ class RankingLearner:
         table: StepTable, label: Term, values: Sequence[Term], steps: int
     ) -> dict[Term, set[Term]]:
         """For each value that the label has in these steps, the values that it can reach, itself too."""
-        before = {v: bits for v in values if (bits := steps & table.truth(builtin("=", label, v)).true)}
-        after = {v: table.truth(primed(builtin("=", label, v))).true for v in before}
+        before = {
+            v: bits for v in values if (bits := steps & table.compute_truth(builtin("=", label, v)).true)
+        }
+        after = {v: table.compute_truth(prime(builtin("=", label, v))).true for v in before}
         later = {v: {v, *(w for w in after if before[v] & after[w])} for v in before}
         for middle in later:
             for own in later.values():
@@ -349,7 +361,7 @@ class RankingLearner:
         return later
 
     def _instantiate(self, templates: Iterable[Template], quantified: bool) -> Iterator[_Term]:
-        found = (self._vocabulary.instances(t, self._table, self._bounds, quantified) for t in templates)
+        found = (self._vocabulary.list_instances(t, self._table, self._bounds, quantified) for t in templates)
         return (_Term(*pair) for pair in dict.fromkeys(chain.from_iterable(found)))
 
     @cached_property
@@ -358,11 +370,11 @@ class RankingLearner:
 
     @cached_property
     def _atoms(self) -> _Lazy[_Term]:
-        def atoms(quantified: bool) -> Iterator[_Term]:
+        def list_atoms(quantified: bool) -> Iterator[_Term]:
             yield from self._instantiate(self._vocabulary.predicates, quantified)
             yield from (_Term(p.bounds, p.present) for p in self._positions[quantified] if not p.last)
 
-        return _Lazy(atoms)
+        return _Lazy(list_atoms)
 
     @cached_property
     def _labels(self) -> _Lazy[tuple[_Term, list[Term]]]:
@@ -373,23 +385,23 @@ class RankingLearner:
 
     @cached_property
     def _numbers(self) -> _Lazy[Measure]:
-        def measures(quantified: bool) -> Iterator[Measure]:
+        def list_measures(quantified: bool) -> Iterator[Measure]:
             numbers = [
                 (bounds, term)
                 for bounds, term in self._instantiate(self._vocabulary.numbers, quantified)
                 if variables_in(term, self._system.definitions)
-                and self._table.under(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
+                and self._table.extend(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
             ]
             for offset in (0, 1):
                 for bounds, term in numbers:
                     value = builtin("+", term, Num(offset)) if offset else term
                     yield _make_measure(bounds, value)
 
-        return _Lazy(measures)
+        return _Lazy(list_measures)
 
     @cached_property
     def _positions(self) -> _Lazy[Position]:
-        def positions(quantified: bool) -> Iterator[Position]:
+        def list_positions(quantified: bool) -> Iterator[Position]:
             for queue, elements in self._vocabulary.queues:
                 for element in elements:
                     both = Template(
@@ -401,7 +413,7 @@ class RankingLearner:
                                 Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
                             )
 
-        return _Lazy(positions)
+        return _Lazy(list_positions)
 
 
 class _Lazy(dict[bool, list[_T]]):
@@ -429,5 +441,5 @@ def _drop_equivalent(table: StepTable, predicates: Iterable[Term]) -> list[Term]
     """The first of the predicates that are true on the same steps, unless they are constant."""
     found: dict[int, Term] = {}
     for predicate in predicates:
-        found.setdefault(table.truth(predicate).true, predicate)
+        found.setdefault(table.compute_truth(predicate).true, predicate)
     return [predicate for bits, predicate in found.items() if bits not in (0, table.every)]

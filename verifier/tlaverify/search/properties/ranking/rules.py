@@ -18,7 +18,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, for_all, for_some, implies, primed
+from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, for_all, for_some, implies, prime
 from tlaverify.search.properties.vocabulary import ELEMENT
 
 _INDEX = placeholder("i")
@@ -52,7 +52,7 @@ class Helpful:
     @property
     def premise(self) -> Term:
         idle = [] if self.fair.taken == FALSE else [negation(self.fair.taken)]
-        stays = [] if self.stable == TRUE else [primed(self.stable)]
+        stays = [] if self.stable == TRUE else [prime(self.stable)]
         return implies([self.stable], conjunction(stays + idle))
 
     @property
@@ -69,11 +69,11 @@ class Monotone:
 
     @property
     def premise(self) -> Term:
-        return builtin("=>", self.predicate, primed(self.predicate))
+        return builtin("=>", self.predicate, prime(self.predicate))
 
     @property
     def conclusion(self) -> Term:
-        return builtin("<=>", self.predicate, primed(self.predicate))
+        return builtin("<=>", self.predicate, prime(self.predicate))
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,15 +90,15 @@ class Measure:
 
     @property
     def premise(self) -> Term:
-        smaller = builtin("<=", primed(self.value), self.value)
+        smaller = builtin("<=", prime(self.value), self.value)
         return (
-            smaller if self.case == TRUE else implies([primed(self.case)], conjunction([self.case, smaller]))
+            smaller if self.case == TRUE else implies([prime(self.case)], conjunction([self.case, smaller]))
         )
 
     @property
     def conclusion(self) -> Term:
-        same = builtin("=", primed(self.value), self.value)
-        return same if self.case == TRUE else implies([primed(self.case)], same)
+        same = builtin("=", prime(self.value), self.value)
+        return same if self.case == TRUE else implies([prime(self.case)], same)
 
     @property
     def is_label(self) -> bool:
@@ -124,7 +124,7 @@ class Position:
     element: Term
     last: bool
 
-    def at(self, index: Term) -> Term:
+    def state_at(self, index: Term) -> Term:
         """Whether the queue has an element at this index that satisfies the predicate."""
         return conjunction([builtin("\\in", index, self._indices), self._matches(index)])
 
@@ -136,18 +136,18 @@ class Position:
     def premise(self) -> Term:
         i = ref(_INDEX)
         if self.last:
-            before = builtin("IF", self._shrinks, self.at(builtin("+", i, Num(1))), self.at(i))
-            return for_all(
-                (Bound(_INDEX, primed(self._indices)),), implies([primed(self._matches(i))], before)
-            )
-        after = builtin("IF", self._shrinks, primed(self.at(builtin("-", i, Num(1)))), primed(self.at(i)))
+            before = builtin("IF", self._shrinks, self.state_at(builtin("+", i, Num(1))), self.state_at(i))
+            return for_all((Bound(_INDEX, prime(self._indices)),), implies([prime(self._matches(i))], before))
+        after = builtin(
+            "IF", self._shrinks, prime(self.state_at(builtin("-", i, Num(1)))), prime(self.state_at(i))
+        )
         return for_all((Bound(_INDEX, self._indices),), implies([self._matches(i)], after))
 
     @property
     def conclusion(self) -> Term:
         return implies([self.present], negation(self._shrinks))
 
-    def all_before(self, bound: Term) -> Term:
+    def state_all_before(self, bound: Term) -> Term:
         """Whether all elements that satisfy the predicate have indices below the bound."""
         below = implies([self._matches(ref(_INDEX))], builtin("<", ref(_INDEX), bound))
         return for_all((Bound(_INDEX, self._indices),), below)
@@ -159,7 +159,7 @@ class Position:
     @property
     def _shrinks(self) -> Term:
         length = builtin("Len", self.queue)
-        return builtin("<", primed(length), length)
+        return builtin("<", prime(length), length)
 
     def _matches(self, index: Term) -> Term:
         return substitute(self.element, {ELEMENT: builtin("APPLY", self.queue, index)})
@@ -174,11 +174,11 @@ class Shrinking:
 
     @property
     def premise(self) -> Term:
-        return builtin("\\subseteq", primed(self.elements), self.elements)
+        return builtin("\\subseteq", prime(self.elements), self.elements)
 
     @property
     def conclusion(self) -> Term:
-        return builtin("=", primed(self.elements), self.elements)
+        return builtin("=", prime(self.elements), self.elements)
 
     @property
     def finite(self) -> Term:
