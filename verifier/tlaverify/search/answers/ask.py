@@ -36,14 +36,8 @@ from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, guess_assumptions
-from tlaverify.search.infer.premises.model_assumptions import (
-    choices,
-    excluding,
-    generalise_constants,
-    holds_in_model,
-    switches,
-)
+from tlaverify.search.infer.premises.constants import ModelConstants, Strength
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.additions import Additions, add_assumptions, open_module
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
@@ -224,7 +218,7 @@ class InvariantSearch:
             )
 
         problem = self.make_problem(goal, (*self.assumptions, *assumed))
-        fixed = choices(problem.system)
+        fixed = self.constants.propose(Strength.CHOICE)
         small = (
             self.make_problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
         )
@@ -232,7 +226,7 @@ class InvariantSearch:
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
         while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
-            more = [f for f in excluding(problem.system, others) if f not in problem.from_model]
+            more = [f for f in self.constants.exclude(others, Strength.CHOICE) if f not in problem.from_model]
             if not more:
                 break
             progress(_OTHER_CHOICES)
@@ -247,22 +241,21 @@ class InvariantSearch:
         return tuple(make_goal(self.subject.program.main, formula) for formula in formulas)
 
     @cached_property
+    def constants(self) -> ModelConstants:
+        """The source of all assumptions from the TLC model."""
+        checks = conjunction([check.formula for check in self.subject.checks if check.formula is not None])
+        return ModelConstants(self.get_system(), checks, self._make_first_problems)
+
+    @cached_property
     def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
-        system = self.get_system()
-        if not isinstance(system, SystemWithExamples):
-            return ()
-        checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
-        stated = tuple(generalise_constants(system, checked))
-        if self.with_switches and is_large(system):
-            # A goal that needs a switch would start anew, and share no lemma.  The others' proofs drop it.
-            stated += tuple(f for f in switches(system) if f not in system.assumed)
-        system, additions = self._open_system(stated)
-        assert isinstance(system, SystemWithExamples)
+        # In a large system, a second search with a switch costs too much.  Proofs drop what they do not need.
+        return self.constants.propose_types(self.with_switches and is_large(self.get_system()))
+
+    def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
+        system, additions = self._open_system(from_model)
         self._typing = choose_typing(system, self.question.typing, additions, partial=True)
-        problems = (make_problem(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
-        likely = dict.fromkeys(f for problem in problems for f in guess_assumptions(problem))
-        return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
+        return [make_problem(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL]]
 
     def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""

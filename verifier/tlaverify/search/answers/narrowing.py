@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
@@ -18,12 +18,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.engine.turns import limit_seconds
-from tlaverify.search.infer.premises.model_assumptions import (
-    choices,
-    excluding_orders,
-    numeric_values,
-    orders,
-)
+from tlaverify.search.infer.premises.constants import Strength
 from tlaverify.search.invariance.outcome import Falsified
 from tlaverify.search.properties.outcome import PropertyOutcome
 
@@ -49,19 +44,19 @@ def narrow_attempt(
     The strongest assumptions are tried first, because most open invariants stay open even with those.
     A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
     """
-    system = search.get_system()
-    goals = conjunction([check.formula for check in search.subject.checks if check.formula is not None])
-    chain = orders(system, goals)
-    values = numeric_values(system, goals) if with_values else []
-    levels = ([*choices(system), *more] for more in (values or chain, chain, []))
-    known = {*search.assumptions, *system.assumed}
-    best = failed
-    for assumed in filter(None, dict.fromkeys(tuple(f for f in level if f not in known) for level in levels)):
+    harmless = search.constants.propose(Strength.CHOICE)
+    strongest = Strength.VALUE if with_values else Strength.ORDER
+    best, tried = failed, []
+    for strength in (strongest, Strength.ORDER, Strength.CHOICE):
+        assumed = tuple(f for f in search.constants.propose(strength) if f not in search.assumptions)
+        if not assumed or assumed in tried:
+            continue
+        tried.append(assumed)
         with limit_seconds(budget * _SECONDS):
             attempt = attempt_with(assumed)
         used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
         if attempt.proved:
-            best = attempt if set(used).isdisjoint([*values, *chain]) else replace(failed, proved_for=used)
+            best = attempt if set(used) <= set(harmless) else replace(failed, proved_for=used)
         if attempt.interrupted or not attempt.proved:
             return replace(best, interrupted=attempt.interrupted)
     return best
@@ -74,14 +69,14 @@ def offer_order(
     budget: float,
 ) -> ProofAttempt:
     """Add to a violation with other constants the order under which the property is proved, if it is."""
-    system, attempt = search.get_system(), refuted
+    constants, attempt = search.constants, refuted
     assumed: tuple[Term, ...] = ()
     with limit_seconds(budget * _SECONDS):
         while attempt.violation is not None:
-            more = excluding_orders(system, attempt.violation.trace.instance.constants)
+            more = constants.exclude(attempt.violation.trace.instance.constants, Strength.ORDER)
             if set(more) <= set(assumed):
                 break
-            assumed = tuple(dict.fromkeys((*assumed, *more, *choices(system))))
+            assumed = tuple(dict.fromkeys((*assumed, *more, *constants.propose(Strength.CHOICE))))
             attempt = attempt_with(assumed)
     used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
     return replace(refuted, proved_for=used if attempt.proved else (), interrupted=attempt.interrupted)

@@ -13,7 +13,6 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Term, conjunction, ref
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
-from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
@@ -21,8 +20,8 @@ from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, explain_refus
 from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.consistency import require_consistent
+from tlaverify.search.infer.premises.constants import Strength
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.infer.premises.model_assumptions import excluding, holds_in_model
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.question import SafetyGoal
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
@@ -155,7 +154,7 @@ class PropertySearch:
                 self._find_violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
             )
             if violation is not None and self._true_in_model:
-                more = excluding(reducer.system, violation.trace.instance.constants)
+                more = self.invariants.constants.exclude(violation.trace.instance.constants, Strength.CHOICE)
                 if not {*more} <= {*assumed}:
                     reducer = self._make_reducer(assumed := (*assumed, *more))
                     continue
@@ -188,12 +187,15 @@ class PropertySearch:
         """
         states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
         conjectures = reducer.guess_holders() if any(r.ranking for r in parts) else ()
+        if _counts_sets(parts):
+            finite = self.invariants.constants.propose_finiteness()
+            assumed += tuple(formula for formula in finite if formula not in reducer.system.assumed)
         problem, outcome = self.invariants.search(
             SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
             self.budget,
             lambda: self._true_in_model,
             self.progress,
-            (*assumed, *_list_finite_sets(parts, reducer)),
+            assumed,
         )
         problem = replace(problem, title=f"a premise of {self.check.name}")
         if isinstance(outcome, Falsified):
@@ -218,7 +220,7 @@ class PropertySearch:
         """Derive the property from its premises."""
         finite = _list_finite_constants(parts, reducer)
         system, unused = problem.system, outcome.unused_assumptions
-        given = [f for f in finite if isinstance(system, SystemWithExamples) and holds_in_model(system, f)]
+        given = self.invariants.constants.admit(finite)
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
         self.progress("deriving the property from its premises")
@@ -256,10 +258,7 @@ def _list_finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[A
     return [Apply(IS_FINITE, (ref(c),)) for c in used if isinstance(values.get(c), frozenset)]
 
 
-def _list_finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
-    """If a ranking counts a set of the state: that the model's constant sets are finite."""
-    system = reducer.system
-    counts = any(isinstance(c, Shrinking) for r in parts if r.ranking for c in r.ranking.components)
-    examples = system.examples if counts and isinstance(system, SystemWithExamples) else {}
-    finite = (Apply(IS_FINITE, (ref(c),)) for c, value in examples.items() if isinstance(value, frozenset))
-    return [formula for formula in finite if formula not in system.assumed]
+def _counts_sets(parts: Sequence[Reduced]) -> bool:
+    """Whether a ranking counts a set of the state."""
+    rankings = (part.ranking for part in parts if part.ranking)
+    return any(isinstance(component, Shrinking) for ranking in rankings for component in ranking.components)

@@ -1,6 +1,6 @@
 """The premises of a proof: the type invariant, and the assumptions about the constants.
 
-The functions here infer, repair and check them. Types: ``Typing``, ``Assumption``.
+The functions here infer, repair and check them. Types: ``Typing``, ``ModelConstants``.
 
 Source: Ernst et al., "Dynamically discovering likely program invariants" (TSE 2001), for types from states.
 """

@@ -6,8 +6,8 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from itertools import combinations, islice, pairwise, permutations, product
+from collections.abc import Iterable, Iterator
+from itertools import combinations, islice, product
 
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
@@ -33,7 +33,6 @@ from tlaverify.models.evaluate.sorts import Sort
 from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sorts import sorts_of
-from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import find_cardinality
 from tlaverify.search.infer.grammar.families import state_pairwise_intersection
@@ -72,7 +71,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
-    found += [f for s in sets if s in chosen and holds_in_model(system, f := _state_nonempty(s))]
+    found += [f for s in sets if s in chosen and holds_in_model(system, f := state_nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
 
 
@@ -83,74 +82,7 @@ def list_instantiated_assumptions(module: ModuleInfo) -> dict[Term, FactEntry]:
     return {e.statement: e for e in others if isinstance(e.statement, Term)}
 
 
-def choices(system: TransitionSystem, others: Mapping[Symbol, Value] | None = None) -> list[Term]:
-    """Fix each Boolean or string constant to its value in the model: ``Mode = "fast"``.
-
-    others  leave out the constants that have the same value here.
-    """
-    examples = system.examples.items() if isinstance(system, SystemWithExamples) else ()
-    out: list[Term] = []
-    for constant, value in examples:
-        other = None if others is None else others.get(constant, value)
-        if isinstance(value, Boolean | str) and other != value:
-            stated = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
-            out.append(builtin("=", ref(constant), stated))
-    return out
-
-
-def switches(system: TransitionSystem) -> list[Term]:
-    """The ``choices`` of Booleans.  A string is more often a name than a mode."""
-    return [choice for choice in choices(system) if not any(isinstance(t, Str) for t in subterms(choice))]
-
-
-def orders(system: TransitionSystem, goals: Term) -> list[Term]:
-    """The order of the model's numbers, as a chain: ``Retries < Timeout``, ``Timeout <= Lease``."""
-    ascending = sorted(_select_numbers(system, goals).items(), key=lambda item: item[1])
-    return [builtin("<" if a < b else "<=", ref(c), ref(d)) for (c, a), (d, b) in pairwise(ascending)]
-
-
-def numeric_values(system: TransitionSystem, goals: Term) -> list[Term]:
-    """Fix each number to its value in the model.  A proof that assumes this is not about every size."""
-    return [
-        builtin("=", ref(constant), Num(value)) for constant, value in _select_numbers(system, goals).items()
-    ]
-
-
-def _select_numbers(system: TransitionSystem, goals: Term) -> dict[Symbol, int]:
-    """The natural numbers of the model, without those that only its constraints use."""
-    examples = system.examples if isinstance(system, SystemWithExamples) else {}
-    used = symbols_in(builtin("/\\", system.specification, goals), system.definitions)
-    return {c: value for c, value in examples.items() if c in used and isinstance(value, int) and value >= 0}
-
-
-def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
-    """Assumptions that are true of the model's constants and false of ``others``. None bounds a size.
-
-    They are the ``choices``; if there are none, that sets are not empty.
-    """
-    if not isinstance(system, SystemWithExamples):
-        return []
-    own = system.examples
-    empty: list[Term] = [_state_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
-    return choices(system, others) or empty
-
-
-def excluding_orders(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
-    """Like ``excluding``, for orders between numbers.
-
-    ``Count <= Limit`` may be intended, or may hide a bug.  Only the author knows, so no answer assumes it.
-    """
-    own = system.examples if isinstance(system, SystemWithExamples) else {}
-    numbers = [
-        (c, v, w) for c, v in own.items() if isinstance(v, int) and isinstance(w := others.get(c), int)
-    ]
-    pairs_ = list(permutations(numbers, 2))
-    weak = [builtin("<=", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a <= b and x > y]
-    strict = [builtin("<", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a < b and x == y]
-    return [*(weak or strict)]
-
-
-def _state_nonempty(set_: Term) -> Term:
+def state_nonempty(set_: Term) -> Term:
     return builtin("~", builtin("=", set_, builtin("{}")))
 
 
