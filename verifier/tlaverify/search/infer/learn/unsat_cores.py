@@ -63,7 +63,7 @@ class UnsatCores(SetCover):
                 for chosen in (clause, _strengthen(oracle, generaliser, row, clause, usable)):
                     found[generaliser.build_lemma(sample, row, chosen)] = None
         lemmas = cti.list_violated(x for x in found if x and x not in state.banned)
-        return sorted(lemmas, key=lambda x: x.weight) or super().clauses(cti, state, written)
+        return sorted(lemmas, key=lambda x: x.weight) or super().propose_clauses(cti, state, written)
 
 
 def _propose_clauses(
