@@ -4,6 +4,8 @@ It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of
 for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
 whether the part succeeded.  Run a model once, and then again without each part that succeeded.
 
+With ``--command inductive``, it records the rungs that ``verify inductive`` needs.
+
 A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``rung:`` and a name in ``LADDER``.
 A stage that is switched off may still be called by another one.  ``ablation.md`` has the results.
 """
@@ -21,7 +23,8 @@ from unittest.mock import patch
 from tlaverify.frontends.cli import start
 from tlaverify.search.engine.turns import get_seconds_spent
 from tlaverify.search.graph import attempts
-from tlaverify.search.graph.cells import CellPlan
+from tlaverify.search.graph.cells import CellKey, CellPlan
+from tlaverify.search.graph.prover import _Rounds
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import SOURCES
 from tlaverify.search.infer.problem.atoms import Atom
@@ -37,7 +40,7 @@ class Recorder:
 
     log: Path
     origins: dict[Atom, str] = field(default_factory=dict)
-    pending: dict[int, tuple[str, attempts.OpenCell]] = field(default_factory=dict)
+    pending: dict[int, tuple[str, CellPlan]] = field(default_factory=dict)
 
     def write(self, part: str, goal: str, seconds: float, succeeded: bool) -> None:
         with self.log.open("a", encoding="utf-8") as file:
@@ -52,7 +55,6 @@ class Recorder:
             succeeded = True
             raise
         finally:
-            self.record_successes()
             self.write(stage.name, run.problem.name, get_seconds_spent() - began, succeeded)
         if succeeded and isinstance(result, Synthesised):
             atoms = {literal.atom for lemma in result.lemmas for literal in lemma.literals}
@@ -61,19 +63,21 @@ class Recorder:
         return result
 
     def run_rung(self, rung: attempts.Rung, cell: attempts.OpenCell) -> Iterator[CellPlan]:
-        """The prover resumes a rung only after a failure, so a success is recorded when the stage ends."""
+        """The prover resumes a rung only after a failure."""
         for plan in rung.vary(cell):
-            began, entry = get_seconds_spent(), (rung.name, cell)
-            self.pending[id(entry)] = entry
+            began = get_seconds_spent()
+            self.pending[id(plan)] = rung.name, plan
             yield plan
-            del self.pending[id(entry)]
+            self.pending.pop(id(plan), None)
             self.write(f"rung:{rung.name}", cell.key.conjunct, get_seconds_spent() - began, False)
 
-    def record_successes(self) -> None:
-        for key, (name, cell) in list(self.pending.items()):
-            if cell.key in cell.builder.graph.proved:
-                self.write(f"rung:{name}", cell.key.conjunct, 0.0, True)
-                del self.pending[key]
+    def watch_proofs(self, record: Callable[[_Rounds, CellKey, CellPlan], None]) -> Callable[..., None]:
+        def record_with_rung(rounds: _Rounds, key: CellKey, plan: CellPlan) -> None:
+            record(rounds, key, plan)
+            if entry := self.pending.pop(id(plan), None):
+                self.write(f"rung:{entry[0]}", key.conjunct, 0.0, True)
+
+        return record_with_rung
 
     def watch_atoms(self, admit: Callable[[Grammar, str, int], int]) -> Callable[[Grammar, str, int], int]:
         def admit_and_record(grammar: Grammar, source: str, tier: int) -> int:
@@ -90,6 +94,7 @@ def main() -> None:
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
+    parser.add_argument("--command", choices=("infer", "inductive"), default="infer")
     parser.add_argument("log", type=Path)
     parser.add_argument("arguments", nargs=argparse.REMAINDER)
     flags = parser.parse_args()
@@ -108,8 +113,9 @@ def main() -> None:
         patch.object(stages, "STAGES", kept_stages),
         patch.object(attempts, "LADDER", kept_rungs),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
+        patch.object(_Rounds, "_record_proof", recorder.watch_proofs(_Rounds._record_proof)),
         patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),
-        patch.object(sys, "argv", ["verify", "infer", *flags.arguments]),
+        patch.object(sys, "argv", ["verify", flags.command, *flags.arguments]),
     ):
         start.main()
 

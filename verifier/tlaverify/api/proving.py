@@ -39,6 +39,7 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.answer import ProofAttempt
+    from tlaverify.search.answers.theorem import PropertyProof
 
 BUDGET_S: Final = 60.0
 """The nominal seconds of solver work for one theorem or step."""
@@ -239,28 +240,43 @@ class ProofRequest:
     def with_rules(self, theorem: ProofContext, depth: int) -> FoundProof:
         """Search for a proof, also with rules from modules that this one does not extend.
 
-        If the strategies fail for a temporal property, the search of ``verify infer`` follows.
+        For a temporal property, the quick stages of ``verify infer`` come first, and its whole search last.
         """
+        is_whole = depth > 0 and self.step == theorem.id
+        if not is_whole or not is_temporal(_conjecture(theorem).statement, theorem.module.definitions):
+            return self._by_strategies(theorem, depth)
+        _require_ptl(theorem)
+        early = self._infer(theorem, quick=True)
+        if early and early.attempt.interrupted:
+            return FoundProof(theorem, self.step, SearchResult(OpenLeaf(), interrupted=True), confirmed=False)
+        if early and (confirmed := self._confirm_inferred(theorem, depth, early)):
+            return confirmed
         found = self._by_strategies(theorem, depth)
-        if found.confirmed or found.attempt.interrupted or not depth or self.step != theorem.id:
+        if found.confirmed or found.attempt.interrupted:
             return found
-        if not is_temporal(_conjecture(theorem).statement, theorem.module.definitions):
+        late = self._infer(theorem, quick=False)
+        if late is None:
             return found
+        return self._confirm_inferred(theorem, depth, late) or _add_inference(found, late.attempt)
+
+    def _infer(self, theorem: ProofContext, quick: bool) -> PropertyProof | None:
         from tlaverify.search.answers.theorem import prove_property  # few runs need it
-        from tlaverify.search.properties.proof.liveness import INSTANCES
 
         prover = Prover(replace(self.options, refuter=REFUTER), pool=self.pool)
         path, roots = self.module.path, self.module.roots
-        other = prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step))
-        if other is None:
-            return found
-        if other.draft and (
-            wider := extend_theorem(path, roots, theorem, other.extends, [*INSTANCES, *other.instances])
-        ):
-            with suppress(DiagnosticError):
-                if (again := self.run(wider, depth, theorem, other.draft)).confirmed:
-                    return replace(again, theorem=theorem, extends=other.extends)
-        return _add_inference(found, other.attempt)
+        return prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step), quick=quick)
+
+    def _confirm_inferred(self, theorem: ProofContext, depth: int, proof: PropertyProof) -> FoundProof | None:
+        from tlaverify.search.properties.proof.liveness import INSTANCES
+
+        if proof.draft is None:
+            return None
+        instances = [*INSTANCES, *proof.instances]
+        wider = extend_theorem(self.module.path, self.module.roots, theorem, proof.extends, instances)
+        with suppress(DiagnosticError):
+            if wider and (found := self.run(wider, depth, theorem, proof.draft)).confirmed:
+                return replace(found, theorem=theorem, extends=proof.extends)
+        return None
 
     def _by_strategies(self, theorem: ProofContext, depth: int) -> FoundProof:
         names = list_missing_rules(theorem) if depth and self.step == theorem.id else ()

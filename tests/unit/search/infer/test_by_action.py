@@ -17,7 +17,7 @@ from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.cells import CellKey
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.solvers.schedule.options import Options
 
 MODULE = r"""---- MODULE Counters ----
@@ -52,7 +52,7 @@ def test_a_step_for_each_action(
     with Prover(Options(jobs=1)) as prover:
         trials = CellTrials(Checker(prover), Workspace(), tmp_path / "Proof.tla", (tmp_path,))
         by_action = LemmaProposal((), {None: ()}, by_action={None: ((), (), ())})
-        proof = ModelGraph(problem.system, trials).propose(problem, by_action)
+        proof = GraphView(problem, trials).propose(problem, by_action)
         assert proof.find_failure(Depth.GLANCE) == (CellKey("Counted", 1) if open_steps else None)
     assert proof.graph.find_inductive_subset() == ([] if open_steps else ["Types", "Counted"])
     text = proof.write_module().text()

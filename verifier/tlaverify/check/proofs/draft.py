@@ -46,6 +46,7 @@ class DraftStep:
     comment    is printed on the line above.
     premise    P, if the statement is ``P => Q`` and P is the name of an invariant.
     defines    the name and the body of each operator of a DEFINE step.
+    keyword    CASE, PICK or SUFFICES, if a strategy has begun the statement with one.
     """
 
     label: str
@@ -56,6 +57,7 @@ class DraftStep:
     comment: str = field(default="", compare=False)
     premise: str = field(default="", compare=False)
     defines: tuple[tuple[str, str], ...] = field(default=(), compare=False)
+    keyword: str = field(default="", compare=False)
 
     @property
     def is_proved(self) -> bool:

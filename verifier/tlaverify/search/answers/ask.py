@@ -42,10 +42,11 @@ from tlaverify.search.infer.problem.additions import Additions, add_assumptions,
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_goal, make_problem
+from tlaverify.search.invariance.model_graph import ModelGraph
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
-from tlaverify.search.invariance.proof import ModelGraph
-from tlaverify.search.invariance.stages import infer
+from tlaverify.search.invariance.proof import GraphView
+from tlaverify.search.invariance.stages import Stage, infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -61,6 +62,7 @@ class InvariantSearch:
     roots, proof_file, partial  as in ``run.InferOptions``.
     cache                       likewise.
     with_switches               whether a large system may assume the model's Booleans from the start.
+    stages                      as in ``infer``.
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
@@ -81,6 +83,7 @@ class InvariantSearch:
     partial: bool = False
     cache: SqliteCache | None = None
     with_switches: bool = False
+    stages: Sequence[Stage] = ()
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -204,9 +207,8 @@ class InvariantSearch:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
 
         def search(problem: Problem, small: Problem | None = None) -> Inference:
-            shared = self._shared.setdefault(
-                problem.system, SharedState(ModelGraph(problem.system, self.checker))
-            )
+            if problem.system not in self._shared:
+                self._shared[problem.system] = SharedState(GraphView(problem, self.checker, self._graph))
             return infer(
                 problem,
                 self.checker,
@@ -214,7 +216,8 @@ class InvariantSearch:
                 on_status=self.status,
                 budget=budget,
                 small=small,
-                shared=shared,
+                shared=self._shared[problem.system],
+                stages=self.stages,
             )
 
         problem = self.make_problem(goal, (*self.assumptions, *assumed))
@@ -233,6 +236,11 @@ class InvariantSearch:
             problem = self.make_problem(goal, (*problem.from_model, *more))
             outcome = search(problem)
         return problem, outcome
+
+    @cached_property
+    def _graph(self) -> ModelGraph:
+        system, additions = self._open_system(self.assumptions)
+        return ModelGraph(system, (*system.assumed, *additions.extends))
 
     @cached_property
     def _goals(self) -> tuple[SafetyGoal, ...]:

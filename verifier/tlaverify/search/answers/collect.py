@@ -22,6 +22,7 @@ from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.graph.cells import CellProof, deduplicate
 from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
+from tlaverify.search.graph.minimise import check_edits
 from tlaverify.search.graph.names import name_lemma
 from tlaverify.search.graph.nesting import nest_quantifiers
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
@@ -273,9 +274,9 @@ def simplify_lemmas(attempts: Iterable[ProofAttempt], trials: CellTrials) -> dic
                 nest_quantifiers(simplify_lemma(lemma.formula, types, fewer)) for fewer in (False, True)
             )
             candidates += [(lemma, form) for form in forms if form != found[lemma.formula]]
-        context = replace(source, units=source.units[: names.index(proof.initiation)])
         claims = [_claim_equivalence(proof, lemma, form) for lemma, form in candidates]
-        for (lemma, form), proved in zip(candidates, trials.try_cells(context, claims), strict=True):
+        results = check_edits(proof.graph, proof.outline, trials, claims)
+        for (lemma, form), proved in zip(candidates, results, strict=True):
             if proved:  # the last form is the simplest
                 found[lemma.formula] = form
     return found

@@ -14,8 +14,10 @@ from tlaverify.check.proofs.rename import numbered
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
-from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.results import CheckKind, Finding, Status
 from tlaverify.models.states.instance import Instance
@@ -26,10 +28,14 @@ from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.answers.subject import Question, Subject, find_check
 from tlaverify.search.engine.turns import ScheduledJob, Scheduler
+from tlaverify.search.invariance.stages import QUICK_STAGES
 from tlaverify.search.properties.proof.module import build_property_proof
 
 _BUDGET_SHARE: Final = 0.25
 """Of the budget of ``verify infer``.  The strategies of ``verify prove`` have run its learner already."""
+
+_FEW_THEOREMS: Final = 2
+"""The types and the goal.  Further theorems are meant as lemmas, which only the strategies can cite."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,9 +49,17 @@ class PropertyProof:
 
 
 def prove_property(
-    theorem: ProofContext, path: Path, roots: Sequence[Path], prover: Prover, on_status: Callable[[str], None]
+    theorem: ProofContext,
+    path: Path,
+    roots: Sequence[Path],
+    prover: Prover,
+    on_status: Callable[[str], None],
+    quick: bool = False,
 ) -> PropertyProof | None:
-    """Search for a proof of a theorem in the file ``path``; None if that adds nothing."""
+    """Search for a proof of a theorem in the file ``path``; None if that adds nothing.
+
+    quick  whether to try only ``QUICK_STAGES``, and only where the strategies of ``verify prove`` are slow.
+    """
     assert isinstance(theorem.unit, TheoremUnit)
     end, lines = theorem.unit.node.span, theorem.module.source.text.split("\n")
     before = [*lines[: end.end_line - 1], lines[end.end_line - 1][: end.end_column - 1], "===="]
@@ -57,6 +71,8 @@ def prove_property(
         check, system = find_check(program.main, theorem.unit.id)
         if system is None or check.formula is None:
             return None
+        if quick and (check.kind is not CheckKind.INVARIANT or len(program.main.theorems) > _FEW_THEOREMS):
+            return None
         invariants = InvariantSearch(
             question=Question(path),
             subject=Subject(program, system, None, (check,)),
@@ -65,6 +81,7 @@ def prove_property(
             roots=tuple(roots),
             proof_file=None,
             status=on_status,
+            stages=QUICK_STAGES if quick else (),
         )
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:
@@ -81,8 +98,13 @@ def prove_property(
     found = attempt.temporal
     if not attempt.proved:
         # For an invariant, the strategies have left a skeleton with a counterexample to induction.
-        is_useful = check.kind is CheckKind.PROPERTY and not _may_be_unfair(attempt, system)
+        is_doubtful = _may_be_unfair(attempt, system) or _may_be_excluded(
+            attempt, theorem.module, program.main
+        )
+        is_useful = check.kind is CheckKind.PROPERTY and not is_doubtful
         return PropertyProof(attempt) if is_useful or attempt.interrupted else None
+    if quick and not attempt.checked.proof.lemmas and not attempt.checked.proof.outline.above:
+        return None  # the strategies find such a proof at once, and theirs is shorter
     if found is not None and found.plan is not None:
         module = build_property_proof(replace(found.plan, exact=()))[0]
     else:
@@ -97,6 +119,18 @@ def _may_be_unfair(attempt: ProofAttempt, system: TransitionSystem) -> bool:
     if attempt.violation is None or attempt.violation.trace.loop is not None:
         return False
     return not looks_machine_closed(Instance(system, {}))
+
+
+def _may_be_excluded(attempt: ProofAttempt, module: ModuleInfo, searched: ModuleInfo) -> bool:
+    """Whether the attempt has a trace whose constants an assumption after the theorem may rule out."""
+    if attempt.violation is None:
+        return False
+    known = {fact.statement for fact in searched.assumes}
+    later = (fact.statement for fact in module.assumes if fact.statement not in known)
+    constants = Interpretation(
+        dict(attempt.violation.trace.instance.constants), definitions=module.definitions
+    )
+    return not all(isinstance(formula, Term) and truth(formula, constants) is True for formula in later)
 
 
 def _run_within_budget(search: Callable[[], ProofAttempt], budget: float) -> ProofAttempt:

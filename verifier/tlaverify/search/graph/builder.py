@@ -25,7 +25,7 @@ from tlaverify.search.graph.operator_theorems import OperatorTheorems
 from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, StepLemma
 from tlaverify.search.graph.scope import AT_MOST_ONE, ProofScope
 from tlaverify.search.graph.sizes import SizeFacts
-from tlaverify.search.graph.writer import list_labels, write_proof
+from tlaverify.search.graph.writer import find_cell_id, write_proof
 from tlaverify.search.infer.problem.counting import eliminate_counting
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
@@ -70,8 +70,7 @@ class CellBuilder:
         return self.step_lemma if self.is_step_goal(key) else self.consecution
 
     def find_step_id(self, key: CellKey) -> str:
-        steps = (f"<{level}>{label}" for level, label in enumerate(list_labels(key), 1))
-        return "!".join((self.outline.name, self.find_lemma(key), *steps))
+        return find_cell_id(self.outline, self.find_lemma(key), key)
 
     def list_terms(self, key: CellKey, plan: CellPlan) -> list[Term]:
         """The action of the cell, and then its conjuncts."""

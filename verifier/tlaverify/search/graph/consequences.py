@@ -12,9 +12,10 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.minimise import check_edits
 from tlaverify.search.graph.outline import InductionLemmas, Outline
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import list_members, list_words, write_context
+from tlaverify.search.graph.writer import list_members, list_words
 from tlaverify.solvers.minimal import minimal
 
 _MAX_CONJUNCTS: Final = 20
@@ -39,7 +40,7 @@ def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: CellTrials) -
         if weak in cell.primed:  # the proof would be circular
             continue
         claim = CellProof(weak, (strong,), proof=ByProof((), (strong, weak)), in_next_state=False)
-        if all(trials.try_cells(write_context(graph, outline), [claim])):
+        if all(check_edits(graph, outline, trials, [claim])):
             graph.subsume(weak, strong)
 
 
@@ -75,13 +76,13 @@ def _replace_conjunct(
     users = graph.find_users(name)
     if not can_change_premise(users, name):
         return None
-    context, types, hard = write_context(graph, outline), graph.select(Role.TYPES), graph.over_numbers
+    types = graph.select(Role.TYPES)
 
     def find_sufficient(needed: list[str], untested: list[str]) -> tuple[str, ...] | None:
         given = (*types, *needed, *untested)
         proof = ByProof((), graph.list_definitions([*given, name]))
         claim = CellProof(name, given, proof=proof, in_next_state=False)
-        return given if all(trials.try_cells(context, [claim], hard)) else None
+        return given if all(check_edits(graph, outline, trials, [claim])) else None
 
     others = [other for other in graph.select(Role.LEMMA) if other != name]
     if find_sufficient([], others) is None:
@@ -90,7 +91,7 @@ def _replace_conjunct(
     others.sort(key=lambda other: -len(graph.rows[other].definition))
     instead = minimal(others, find_sufficient)
     changed = [graph.exchange_premise(cell, name, instead) for cell in users]
-    if not all(trials.try_cells(context, changed, hard)):
+    if not all(check_edits(graph, outline, trials, changed)):
         return None
     graph.update(changed)
     return (*types, *instead)

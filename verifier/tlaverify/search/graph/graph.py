@@ -6,7 +6,7 @@ inductive proof slicing" (2024).
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from typing import Final
@@ -77,7 +77,7 @@ class GraphRow:
 class ProofGraph:
     """Conjuncts of one system, and their cells.
 
-    A model has one graph of all that is proved.  A search extends an ``extract`` of it by its candidates, and
+    A model has one graph of all that is proved.  A search extends an extract of it by its candidates, and
     the model's graph absorbs that if all cells are proved.
 
     rows      by the names of the conjuncts.
@@ -108,15 +108,21 @@ class ProofGraph:
             cell = CellProof(conjunct.name, proof=OpenLeaf())
             self.rows[conjunct.name] = GraphRow(conjunct.formula, role, definition, None, cell)
 
-    def extract(self, names: Iterable[str]) -> ProofGraph:
-        """A graph with those of the named rows that exist, and all that they depend on."""
-        part = ProofGraph(self.system)
-        part.absorb(self, self.reach(name for name in names if name in self.rows))
-        return part
+    def list_assumptions(self, name: str) -> Iterator[Term]:
+        """The assumptions from the TLC model that the cells of a row cite, also through theorems."""
+        plans = [plan for key, plan in self.plans.items() if key.conjunct == name]
+        for plan in plans:
+            yield from plan.assumptions
+        if any(plan.quorums for plan in plans):
+            for premises in self.premises_of_facts.values():
+                yield from premises
 
     def absorb(self, other: ProofGraph, names: Iterable[str]) -> None:
-        """Copy proved rows with their cells.  A row that this graph has keeps its own proof."""
-        new = {name: replace(other.rows[name]) for name in names if name not in self.rows}
+        """Copy proved rows with their cells.  They replace the rows with the same names."""
+        new = {name: replace(other.rows[name]) for name in names}
+        for key in [key for key in self.plans if key.conjunct in new]:
+            del self.plans[key]
+            self.proved.discard(key)
         plans = {key: plan for key, plan in other.plans.items() if key.conjunct in new}
         self.rows.update(new)
         self.plans.update(plans)

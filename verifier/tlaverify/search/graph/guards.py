@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import replace
 from itertools import compress
 from typing import Final
@@ -21,10 +22,10 @@ from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunction, ref
 from tlaverify.search.graph.consequences import can_change_premise, has_overlapping_lemmas
 from tlaverify.search.graph.graph import ProofGraph, print_formula
+from tlaverify.search.graph.minimise import check_edits
 from tlaverify.search.graph.names import name_lemma, suggest_titles
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import write_context
 from tlaverify.search.infer.clauses.simplify import split_clause
 
 _ELEMENT: Final = placeholder("element")
@@ -85,15 +86,14 @@ def _try_restating(
     cells = [row.consecution, *graph.find_users(lemma)]
     if row.initiation is None or not can_change_premise(cells, lemma):
         return
-    context, text = write_context(graph, outline), print_formula(formula, graph.system)
-    units = (replace(unit, statement=text) if unit.name == lemma else unit for unit in context.units)
-    context = replace(context, units=tuple(units))
-    if not all(trials.try_cells(context, [row.initiation])):
+    text, restated = print_formula(formula, graph.system), copy(graph)
+    restated.rows = graph.rows | {lemma: replace(row, definition=text)}
+    if not all(check_edits(restated, outline, trials, [row.initiation])):
         return
     changed = []
     for cell in cells:
         forms = cell, graph.exchange_premise(cell, lemma, graph.conjuncts)  # needless premises go later
-        proved = next(compress(forms, trials.try_cells(context, forms, graph.over_numbers)), None)
+        proved = next(compress(forms, check_edits(restated, outline, trials, forms)), None)
         if proved is None:
             return
         changed.append(proved)

@@ -14,6 +14,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -29,8 +30,9 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.language.semantics.printing import called
-from tlaverify.search.engine.effort import FIRST_PASSES, Effort
+from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
+from tlaverify.search.graph.cells import NEXT, CellKey, CellProof
 from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.graph import ProofGraph, Role
@@ -78,6 +80,29 @@ def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: Cell
     """Remove the definitions that only a dropped conjunct has used.  This needs no solver."""
     proofs = {o.step: _Step(o, leaf, graph, outline).proof for o, leaf in trials.list_leaves(graph, outline)}
     replace_leaves(graph, outline, proofs, {})
+
+
+def check_edits(
+    graph: ProofGraph, outline: Outline, trials: CellTrials, cells: Sequence[CellProof]
+) -> Iterator[bool]:
+    """Whether each edited cell is proved by its own citations.  The solvers run on demand.
+
+    Nothing else is tried, because an edit that makes a step hard is no improvement.
+    """
+    if not cells:
+        return
+    edits = {
+        CellKey(str(n), NEXT): replace(cell, proof=cell.citations, cases=()) for n, cell in enumerate(cells)
+    }
+    try:
+        obligations = trials.elaborate_cells(graph, outline, {"Edits__": edits})
+    except DiagnosticError:
+        obligations = {}
+    without_triggers = graph.over_numbers
+    for key, cell in edits.items():
+        is_easy = without_triggers.isdisjoint(cell.citations.definitions)
+        own = obligations.get(key, [])
+        yield bool(own) and trials.prove_all(own, FIRST_PASSES if is_easy else ALL_PASSES_BRIEFLY)
 
 
 def find_needed_assumptions(

@@ -13,8 +13,8 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import Final
 
-from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.check.session.results import covers
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effort
@@ -86,7 +86,7 @@ class CellProver:
         """Let the search of ``verify prove`` prove an open cell.  It sees no other cell, so it cites none."""
         graph, scope, step = builder.graph, builder.scope, builder.find_step_id(key)
         plan = replace(graph.failures[key].plan, assumptions=frozenset(scope.optional))
-        module = _write_cells(builder, {key: plan})
+        module = write_trial(graph, builder.outline, _build_cells(builder, {key: plan}))
         snapshot = self.trials.read(module.text())
         own = [obligation for obligation in list_obligations(snapshot) if obligation.step == step]
         search = partial(prove_open_steps, snapshot, [step], self.trials.prover)
@@ -134,11 +134,13 @@ class CellProver:
         return [] if snapshot.diagnostics else list_obligations(snapshot)
 
 
-def _write_cells(builder: CellBuilder, plans: Mapping[CellKey, CellPlan]) -> ProofModule:
+def _build_cells(
+    builder: CellBuilder, plans: Mapping[CellKey, CellPlan]
+) -> dict[str, dict[CellKey, CellProof]]:
     lemmas: dict[str, dict[CellKey, CellProof]] = {}
     for key, plan in plans.items():
         lemmas.setdefault(builder.find_lemma(key), {})[key] = builder.build_cell(key, plan)
-    return write_trial(builder.graph, builder.outline, lemmas)
+    return lemmas
 
 
 class _Rounds:
@@ -203,9 +205,8 @@ class _Rounds:
     def _recall(self, key: CellKey, suggested: CellPlan) -> CellPlan | None:
         for plan in self._prover.successes.get(key, ()):
             # Other premises in the next state might close a cycle.
-            has_premises = self._graph.rows.keys() >= {*plan.premises} and {*suggested.primed} >= {
-                *plan.primed
-            }
+            is_acyclic = set(plan.primed) <= set(suggested.primed)
+            has_premises = is_acyclic and set(plan.premises) <= self._graph.rows.keys()
             if has_premises and plan.implied == suggested.implied and plan.quorums <= suggested.quorums:
                 return plan
         return None
@@ -291,14 +292,14 @@ class _Rounds:
             return
         ahead = {key: self._complete_plan(key) for key in upcoming[:_READ_AHEAD] if key not in self._attempts}
         plans = {key: plan for key, plan in {**batch, **ahead}.items() if is_new(key, plan)}
-        snapshot = self._prover.trials.read(_write_cells(builder, plans).text())
-        obligations = list_obligations(snapshot)
-        if snapshot.diagnostics:
-            self._syntax_error, obligations, plans = snapshot.diagnostics[0].message, [], dict(batch)
+        try:
+            found = self._prover.trials.elaborate_cells(
+                self._graph, builder.outline, _build_cells(builder, plans)
+            )
+        except DiagnosticError as error:
+            self._syntax_error, found, plans = error.diagnostics[0].message, {}, dict(batch)
         for key, plan in plans.items():
-            step = builder.find_step_id(key)
-            own = [obligation for obligation in obligations if covers(step, obligation.step)]
-            self._obligations.setdefault((key, builder.build_cell(key, plan)), own)
+            self._obligations.setdefault((key, builder.build_cell(key, plan)), found.get(key, []))
 
     def _check(self, batch: Mapping[CellKey, CellPlan]) -> None:
         by_effort: dict[Effort, dict[CellKey, list[Obligation]]] = {}

@@ -8,15 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.search.graph.cells import CellProof
 from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.minimise import check_edits
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import write_context
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 
 _MAX_TRIALS: Final = 30
@@ -66,14 +67,14 @@ class _ActionSearch:
         if not self._trials_left or cell.conjunct in self._too_hard or not self._graph.rows[lemma].definition:
             return ""
         self._trials_left -= 1
-        context = write_context(self._graph, self._outline)
+        check = partial(check_edits, self._graph, self._outline, self._trials)
         cases = [(action, case) for action, case in self._split(cell) if lemma in case.premises]
-        results = self._trials.try_cells(context, [case.rename({lemma: ""}) for _, case in cases])
+        results = check([case.rename({lemma: ""}) for _, case in cases])
         for (action, case), proved in zip(cases, results, strict=True):
             if proved:
                 continue
             # The failure is the lemma's fault only if the case is easy with it.
-            if all(self._trials.try_cells(context, [case])):
+            if all(check([case])):
                 return action
             self._too_hard.add(cell.conjunct)
             break

@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence, Set
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.check.proofs.draft import ByProof, leaves
-from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import covers
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Cause, Error, Unknown, word
 from tlaverify.search.engine.checker import Checker
-from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
-from tlaverify.search.graph.cells import CellProof
+from tlaverify.search.engine.effort import ALL_PASSES, Effort
+from tlaverify.search.graph.cells import CellKey, CellProof
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.writer import find_repeated_cells, write_proof
+from tlaverify.search.graph.writer import find_cell_id, find_repeated_cells, write_proof, write_trial
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 
@@ -72,26 +73,19 @@ class CellTrials:
     def prove_all(self, obligations: Sequence[Obligation], effort: Effort) -> bool:
         return all(result.proved for result in self.run(obligations, effort))
 
-    def try_cells(
-        self, context: ProofModule, cells: Sequence[CellProof], hard: Set[str] = frozenset()
-    ) -> Iterator[bool]:
-        """Whether the first passes prove each cell at the end of the module.  They run on demand.
-
-        hard  definitions that defeat the first passes.  A cell that expands one also gets the others briefly.
-        """
-        if not cells:
-            return
-        lemmas = [
-            ModuleUnit("LEMMA", f"Trial__{i}", cell.statement, cell.citations) for i, cell in enumerate(cells)
-        ]
-        known = (replace(unit, proof=None) for unit in context.units)
-        obligations = self._elaborate(replace(context, units=(*known, *lemmas)))
-        for lemma, cell in zip(lemmas, cells, strict=True):
-            own = obligations.get(f"{context.name}!{lemma.name}", [])
-            proved = bool(own) and self.prove_all(own, FIRST_PASSES)
-            if own and not proved and not hard.isdisjoint(cell.citations.definitions):
-                proved = self.prove_all(own, ALL_PASSES_BRIEFLY)
-            yield proved
+    def elaborate_cells(
+        self, graph: ProofGraph, outline: Outline, lemmas: Mapping[str, Mapping[CellKey, CellProof]]
+    ) -> dict[CellKey, list[Obligation]]:
+        """The obligations of cells, which are grouped as for ``write_trial``.  Raises DiagnosticError."""
+        snapshot = self.read(write_trial(graph, outline, lemmas).text())
+        if snapshot.diagnostics:
+            raise DiagnosticError(snapshot.diagnostics)
+        obligations, found = list_obligations(snapshot), {}
+        for lemma, cells in lemmas.items():
+            for key in cells:
+                step = find_cell_id(outline, lemma, key)
+                found[key] = [obligation for obligation in obligations if covers(step, obligation.step)]
+        return found
 
     def list_leaves(self, graph: ProofGraph, outline: Outline) -> Iterator[tuple[Obligation, ByProof]]:
         """The leaf proofs that go to an SMT solver, apart from those of the auxiliary lemmas."""

@@ -48,11 +48,12 @@ def write_trial(
     open_end = DraftStep("", "QED", OpenLeaf())
     units = [replace(unit, proof=None) for unit in _write_preamble(graph, outline)]
     units += (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
+    units += (unit for unit in outline.below.values() if unit.title)  # they define the step goals
     for lemma, own in cells.items():
         steps: list[DraftStep] = []
         cases: dict[str, list[DraftStep]] = {}
         for key, cell in own.items():
-            label, *inner = list_labels(key)
+            label, *inner = _list_labels(key)
             if inner:
                 cases.setdefault(label, []).append(cell.as_step(*inner))
             else:
@@ -67,7 +68,13 @@ def write_fact(graph: ProofGraph, outline: Outline, name: str) -> ProofModule:
     return _keep_used(graph, outline, list(_write_preamble(graph, outline)), [name])
 
 
-def list_labels(key: CellKey) -> tuple[str, ...]:
+def find_cell_id(outline: Outline, lemma: str, key: CellKey) -> str:
+    """The id of a cell's step in a module without numbers."""
+    steps = (f"<{level}>{label}" for level, label in enumerate(_list_labels(key), 1))
+    return "!".join((outline.name, lemma, *steps))
+
+
+def _list_labels(key: CellKey) -> tuple[str, ...]:
     """The labels of the steps that lead to a cell, from level 1."""
     if key.conjunct == WHOLE:
         return (str(key.column),)
@@ -97,12 +104,6 @@ def _keep_used(
         used.update(list_words(kept[0]))
     libraries = (module for name, modules in outline.libraries.items() if name in used for module in modules)
     return replace(_assemble(outline, kept), extends=deduplicate((*outline.extends, *libraries)))
-
-
-def write_context(graph: ProofGraph, outline: Outline) -> ProofModule:
-    """The module with just what the cells may cite."""
-    step_goals = (unit for unit in outline.below.values() if unit.title)
-    return _assemble(outline, [*_write_preamble(graph, outline), *step_goals])
 
 
 def replace_leaves(

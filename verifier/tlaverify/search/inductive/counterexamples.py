@@ -191,7 +191,8 @@ class CounterexampleSearch:
         taken = reading.action
         if taken is None or taken.name != action.name:
             taken = ActionTaken(column.name, tuple(own.values()))
-        shown = () if action_text(taken).endswith("(...)") else taken.arguments
+        is_abridged = action_text(taken) != action_text(taken, whole=True)
+        shown = () if is_abridged else taken.arguments
         others = ((s.name.partition("$")[0], v) for s, v in own.items() if v not in shown)
         taken = replace(taken, witnesses=tuple(dict.fromkeys((*others, *taken.witnesses))))
         return Refutation(found, replace(reading, action=taken))

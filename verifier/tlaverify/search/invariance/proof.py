@@ -11,13 +11,11 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
-from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
-from tlaverify.search.graph.graph import Conjunct, ProofGraph, Role
+from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role
 from tlaverify.search.graph.names import name_lemma
-from tlaverify.search.graph.outline import THEOREMS
 from tlaverify.search.graph.prover import CellProver
 from tlaverify.search.graph.scope import AT_MOST_ONE
 from tlaverify.search.graph.trials import CellTrials
@@ -25,14 +23,9 @@ from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.simplify import simplify_lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.learn.written import make_lemma
-from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.infer.question import make_goal
-
-_FIRST_NUMBER: Final = 1_000_000
-"""Above the index of any atom, so that the identities of other lemmas differ from those."""
+from tlaverify.search.invariance.model_graph import Condition, ModelGraph
 
 
 class InvariantProof(CellBuilder):
@@ -44,18 +37,18 @@ class InvariantProof(CellBuilder):
     restated       whether ``target`` is a version of the property without cardinalities.
     """
 
-    def __init__(self, model: ModelGraph, problem: Problem, lemmas: Mapping[Lemma, Conjunct]) -> None:
+    def __init__(self, model: GraphView, problem: Problem, lemmas: Mapping[Lemma, Conjunct]) -> None:
         self.lemmas: Final = dict(lemmas)
-        self.types: Final = model.name_formula(problem.typing.formula, "Types")
-        stated = model.name_formula(problem.goal, "Property")
-        self.target: Final = model.name_formula(problem.searched, f"{stated.name}Plainly")
+        self.types: Final = model.whole.name_formula(problem.typing.formula, "Types")
+        stated = model.whole.name_formula(problem.goal, "Property")
+        self.target: Final = model.whole.name_formula(problem.searched, f"{stated.name}Plainly")
         self.goal: Final = stated.name
         self.restated: Final = stated != self.target
-        self.step_goals: Final = [*dict.fromkeys(map(model.name_step_goal, problem.steps))]
+        self.step_goals: Final = [*dict.fromkeys(map(model.whole.name_step_goal, problem.steps))]
         roles = [(self.types, Role.TYPES), (self.target, Role.GOAL)]
         roles += ((lemma, Role.LEMMA) for lemma in lemmas.values())
         roles += ((goal, Role.STEP_GOAL) for goal in self.step_goals)
-        graph = model.graph.extract(conjunct.name for conjunct, _ in roles)
+        graph = model.extract(conjunct.name for conjunct, _ in roles)
         self._known: Final = set(graph.rows)
         for conjunct, role in roles:
             graph.propose(conjunct, role)
@@ -155,31 +148,51 @@ class InvariantProof(CellBuilder):
         return self.scope.list_assumed(self.scope.optional.keys() - self.unused_assumptions)
 
 
-class ModelGraph:
-    """The graph of all that is proved about one system, and the names of all formulas that were proposed.
+class GraphView:
+    """What a search sees of its model's graph: the rows that are proved under the problem's assumptions.
 
-    lemmas  the proved conjuncts that are no types or consequences, as a learner assumes them.
+    whole  the model's graph; None for a proof that stands alone.
+    lemmas, statements  the visible ones of those in ``whole``.
     """
 
-    def __init__(self, system: TransitionSystem, trials: CellTrials) -> None:
-        self.graph: Final = ProofGraph(system)
+    def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
+        self.whole: Final = whole or ModelGraph(problem.system)
+        self.whole.taken.update(problem.system.module.scope.names)
         self.prover: Final = CellProver(trials)
+        self._system: Final = problem.system
+        self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
         self.lemmas: Final[list[Lemma]] = []
         self.statements: Final[list[Term]] = []
-        """The formulas of ``lemmas``."""
-        self._conjuncts: Final[dict[Term, Conjunct]] = {}
-        self._step_goals: Final[dict[Term, Conjunct]] = {}
-        self._numbers: Final[dict[Term, int]] = {}
-        self._taken: Final = {*system.module.scope.names, *THEOREMS}
+        self.whole.listeners.append(self._refresh)
+        self._refresh()
+
+    @property
+    def rows(self) -> dict[str, GraphRow]:
+        return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
+
+    def _refresh(self) -> None:
+        """Running searches hold these lists, so they change in place."""
+        names = list(filter(self._sees, self.whole.lemmas))
+        self.lemmas[:] = [self.whole.lemmas[name] for name in names]
+        self.statements[:] = [self.whole.statements[name] for name in names]
+
+    def _sees(self, name: str) -> bool:
+        return self.whole.is_proved(name, self._given)
 
     def find(self, formula: Term) -> Conjunct | None:
         """The proved conjunct with this formula, or with this statement of its lemma."""
-        conjunct = self._conjuncts.get(canonical(formula))
-        return conjunct if conjunct and conjunct.name in self.graph.rows else None
+        conjunct = self.whole.conjuncts.get(canonical(formula))
+        return conjunct if conjunct and self._sees(conjunct.name) else None
+
+    def extract(self, names: Iterable[str]) -> ProofGraph:
+        """A working copy of those of the named rows that are proved, and of all that they depend on."""
+        part, whole = ProofGraph(self._system), self.whole.graph
+        part.absorb(whole, whole.reach(filter(self._sees, names)))
+        return part
 
     def use_proved_types(self, problem: Problem, names: Sequence[str]) -> Problem:
         """The problem with the type invariant that the first of these proved rows rests on."""
-        rows = [self.graph.rows[name] for name in self.graph.reach(names[:1])]
+        rows = self.extract(names[:1]).rows.values()
         types = max(rows, key=lambda row: row.role).formula
         return replace(problem, typing=Typing(problem.typing.types, types))
 
@@ -207,9 +220,7 @@ class ModelGraph:
         self, problem: Problem, predicates: Iterable[Term], implied: bool = False
     ) -> InvariantProof:
         """Like ``propose``, for state predicates of which each may assume all others."""
-        lemmas = (
-            make_lemma(p, self._numbers.setdefault(p, _FIRST_NUMBER + len(self._numbers))) for p in predicates
-        )
+        lemmas = map(self.whole.wrap_predicate, predicates)
         return self.propose(problem, LemmaProposal(tuple(lemmas), {}), implied)
 
     def propose_consequence(
@@ -229,43 +240,13 @@ class ModelGraph:
         if any(plan.draft for plan in proof.graph.plans.values()):  # it may cite what only its module has
             return
         sources = {conjunct.name: lemma for lemma, conjunct in proof.lemmas.items()}
-        new = [name for name in proof.graph.conjuncts if name not in self.graph.rows]
-        self.graph.absorb(proof.graph, new)
-        for name in new:
-            row = self.graph.rows[name]
-            if row.role is Role.TYPES or row.consecution.is_consequence:
-                continue
-            lemma = sources.get(name) or make_lemma(row.formula, -len(self.lemmas) - 1)
-            self.lemmas.append(lemma)
-            self.statements.append(state_lemma(lemma))
-            if not self.find(state_lemma(lemma)):
-                self._conjuncts[canonical(state_lemma(lemma))] = Conjunct(
-                    name, row.formula, not row.definition
-                )
-
-    def name_formula(self, formula: Term, preferred: str) -> Conjunct:
-        """The conjunct for a state predicate.  Equal formulas share it, and a definition keeps its name."""
-        key = canonical(formula)
-        if key not in self._conjuncts:
-            own = make_goal(self.graph.system.module, formula).name
-            self._conjuncts[key] = Conjunct(own or self._take_name(preferred), formula, defined=bool(own))
-        return self._conjuncts[key]
-
-    def name_step_goal(self, action: Term) -> Conjunct:
-        if action not in self._step_goals:
-            self._step_goals[action] = Conjunct(
-                self._take_name(f"Premise{len(self._step_goals) + 1}"), action
-            )
-        return self._step_goals[action]
+        self.whole.add(proof.graph, sources, self._given)
 
     def _name_lemma(self, lemma: Lemma, types: Sequence[Term], restate: Callable[[Term], Term]) -> Conjunct:
-        formula = state_lemma(lemma, self._taken)
+        formula = state_lemma(lemma, self.whole.taken)
         if proved := self.find(formula):
             return proved
         # The written proof has the simplified form.
-        return self.name_formula(restate(formula), name_lemma(simplify_lemma(formula, types), self._taken))
-
-    def _take_name(self, preferred: str) -> str:
-        name = pick_unused_name(preferred, self._taken)
-        self._taken.add(name)
-        return name
+        return self.whole.name_formula(
+            restate(formula), name_lemma(simplify_lemma(formula, types), self.whole.taken)
+        )

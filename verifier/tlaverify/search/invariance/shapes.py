@@ -19,7 +19,7 @@ from tlaverify.search.infer.mining.selection import TRIES, Mine
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, extract_typing
-from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.weaker_types import find_unpreserved
 
 
@@ -85,7 +85,7 @@ class Shapes:
         mine: Mine,
         problem: Problem,
         read: set[Symbol],
-        model: ModelGraph,
+        model: GraphView,
         unproved: set[Term],
         only_domains: bool = False,
     ) -> None:

@@ -23,10 +23,10 @@ from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, extract_typing
-from tlaverify.search.invariance.proof import InvariantProof, ModelGraph
+from tlaverify.search.invariance.proof import GraphView, InvariantProof
 
 
-def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term]) -> list[Term]:
+def find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term]) -> list[Term]:
     """Some facts that keep the conjunction of all from being inductive; none if it is proved inductive."""
     whole, system = conjunction(facts), problem.system
     related = problem.related or (problem.goal,)  # they determine the large helpers
@@ -34,8 +34,8 @@ def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term])
     failed = model.propose(problem).find_failure(Depth.BRIEF, locate=True)
     if failed is None:
         return []
-    graph, types = ProofGraph(system), model.name_formula(whole, "Types")
-    parts = {fact: model.name_formula(fact, "Types") for fact in facts}
+    graph, types = ProofGraph(system), model.whole.name_formula(whole, "Types")
+    parts = {fact: model.whole.name_formula(fact, "Types") for fact in facts}
     for conjunct in (types, *parts.values()):
         graph.propose(conjunct, Role.TYPES)
     builder = CellBuilder(problem, graph, model.prover.trials.path.stem, model.prover.operators)
@@ -54,7 +54,7 @@ def find_unpreserved(model: ModelGraph, problem: Problem, facts: Sequence[Term])
     return likely[-1:]  # each is provable alone, so the conjunction is too large
 
 
-def propose_weaker_types(model: ModelGraph, proof: InvariantProof) -> Iterator[Typing]:
+def propose_weaker_types(model: GraphView, proof: InvariantProof) -> Iterator[Typing]:
     """Type invariants for a proof whose own has failed: none, the needed types, and the inductive ones."""
     problem = proof.problem
     if extract_typing(problem.system, problem.goal, "") is not None and problem.typing.name != problem.name:
@@ -77,7 +77,7 @@ def keep_needed_types(proof: InvariantProof) -> Typing | None:
     return typing if 0 < len(typing.types) < len(problem.typing.types) else None
 
 
-def _keep_inductive_types(model: ModelGraph, problem: Problem) -> Typing:
+def _keep_inductive_types(model: GraphView, problem: Problem) -> Typing:
     """Nat becomes Int, and of a type that still fails, only the domain of a function stays."""
     typing = problem.typing
     wider = typing.widen(problem.system.definitions, below=True).types

@@ -402,7 +402,7 @@ class _ProofSearch:
             done = tuple(s for s in steps_at(self.draft, self.root, at) if s.statement != "QED")
             if len(done) > _MAX_LEADING_STEPS:
                 return None
-            picked = all(s.statement.startswith("PICK") for s in done[since:])  # solvers skolemise, too
+            picked = all(s.keyword == "PICK" for s in done[since:])  # solvers skolemise, too
             # a constant goal has just been tried in its form before SUFFICES
             again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
             proved = (

@@ -164,7 +164,7 @@ class Subgoal:
         text = Writer(self.obligation.names).statement(statement, len(head))
         if isinstance(statement, Term) and self.obligation.level is Level.TEMPORAL:
             text = self._respell(statement) or text
-        return DraftStep(str(label), head + text, proof)
+        return DraftStep(str(label), head + text, proof, keyword=keyword)
 
     def _respell(self, formula: Term) -> str:
         """The formula with the user's text for its atoms, as tlapm needs it; empty if nothing differs."""
@@ -186,7 +186,7 @@ class Subgoal:
         left = iter(names)
         named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
         text = Writer(self.obligation.names).formula(named, 2)
-        return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN)
+        return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN, keyword="PICK")
 
     def pick_name(self, name: str) -> str:
         """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""

@@ -21,7 +21,7 @@ def drop_unused_steps(draft: Draft, level: int) -> Draft:
     kept: list[DraftStep] = []
     cited: set[str] = set()
     for step in reversed(steps):
-        if not step.label or f"<{level}>{step.label}" in cited or _changes_context(step):
+        if not step.label or f"<{level}>{step.label}" in cited or step.keyword in ("SUFFICES", "PICK"):
             kept.insert(0, step)
             cited.update(_collect_citations(step.proof))
     if len(kept) == 1 and isinstance(kept[0].proof, ByProof):
@@ -34,10 +34,6 @@ def drop_unused_steps(draft: Draft, level: int) -> Draft:
             for s in kept
         )
     )
-
-
-def _changes_context(step: DraftStep) -> bool:
-    return step.statement.startswith(("SUFFICES", "PICK"))
 
 
 def _collect_citations(proof: Draft | None) -> set[str]:

@@ -15,7 +15,7 @@ from tlaverify.search.graph.trials import CellTrials, is_cut_short
 from tlaverify.search.graph.writer import list_words
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.checked import Checked, check_module
-from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.properties.proof.module import PropertyPlan, build_property_proof
 from tlaverify.search.properties.proof.writer import ProofWriter
 from tlaverify.solvers.schedule.result import Result
@@ -61,7 +61,7 @@ def prove_as_theorem(
 
     Returns the checked proof, and the assumptions from the TLC model that it does not cite.
     """
-    empty = ModelGraph(problem.system, checker).propose(problem)
+    empty = GraphView(problem, checker).propose(problem)
     outline, writer = empty.outline, ProofWriter(empty, formula)
     claim = ModuleUnit(
         "THEOREM",

@@ -37,7 +37,7 @@ TRIGGERS: Final[tuple[tuple[Callable[[Term, TransitionSystem], bool], tuple[str,
     (_counts, ("FS_EmptySet", "FS_Singleton", "FS_CardinalityType")),
     (_counts, ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType")),
 )
-"""Names without ``FS_`` are corollaries, which the proof states and proves (``finite_sets.corollaries``)."""
+"""Names without ``FS_`` are corollaries, which the proof states and proves (``write_corollaries``)."""
 
 
 def list_triggered_facts(formulas: Iterable[Term], system: TransitionSystem) -> list[tuple[str, ...]]:

@@ -9,7 +9,7 @@ variables, but proofs and traces are always about the whole system.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -26,7 +26,7 @@ from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.apart import tell_apart_from_reachable
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages.conjectured import try_conjectures, try_conjectures_first
 from tlaverify.search.invariance.stages.mined import refute_at_numerals, try_mining, try_mining_first
 from tlaverify.search.invariance.stages.sources import try_proposed_lemmas
@@ -111,6 +111,12 @@ STAGES: Final = (
 )
 """``python -m bench ablate`` measures the stages by their names."""
 
+QUICK_STAGES: Final = (
+    Stage("proposed-lemmas", try_proposed_lemmas),
+    Stage("conjectures", try_conjectures_first),
+)
+"""These take a second or two, so ``verify prove`` tries them before its own strategies."""
+
 
 def infer(
     problem: Problem,
@@ -120,6 +126,7 @@ def infer(
     budget: float = 1.0,
     small: Problem | None = None,
     shared: SharedState | None = None,
+    stages: Sequence[Stage] = (),
 ) -> Inference:
     """Search for an invariant and prove it. After Ctrl-C or BudgetSpent, return the partial result.
 
@@ -128,15 +135,16 @@ def infer(
     budget     multiplies the limits of the search. The prover has its own budget.
     small      the same problem with more assumptions. It is solved instead if it has few states.
     shared     is shared by the searches for all goals of the problem's system.
+    stages     the only stages to try; by default, all of them.
 
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
     on_status("trying a proof without lemmas")
     possibly_inconsistent = require_consistent(problem, checker.prover)
-    shared = shared or SharedState(ModelGraph(problem.system, checker))
+    shared = shared or SharedState(GraphView(problem, checker))
     run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared)
     try:
-        result = _run_stages(run)
+        result = _run_stages(run, stages) if stages else _run_stages(run, STAGES) or _give_up(run)
     except Violated as violated:
         return Falsified(violated.trace, tuple(suggest_assumptions(run.problem, violated.trace)))
     except KeyboardInterrupt:
@@ -146,6 +154,8 @@ def infer(
         return (
             explain_open_goal(run, replace(found, spent=budget)) if isinstance(found, Inconclusive) else found
         )
+    if result is None:
+        return Inconclusive((), None)
     if isinstance(result, Inconclusive):
         return explain_open_goal(run, result)
     if isinstance(result, Synthesised) and not result.checked.unproved:
@@ -156,11 +166,11 @@ def infer(
     return result
 
 
-def _run_stages(run: InferenceRun) -> Inference:
-    for stage in STAGES:
+def _run_stages(run: InferenceRun, stages: Sequence[Stage]) -> Inference | None:
+    for stage in stages:
         if stage.applies(run.problem) and (result := try_as_consequence(run) or stage.attempt(run)):
             return result
-    return try_as_consequence(run) or _give_up(run)
+    return try_as_consequence(run)
 
 
 def _give_up(run: InferenceRun) -> Inference:

@@ -25,7 +25,7 @@ from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
-from tlaverify.search.invariance.proof import ModelGraph
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.shapes import Shapes
 
 _QUICK_SHARE: Final = 0.3
@@ -50,7 +50,7 @@ class SharedState:
     at_numerals  the same for constants from the numerals of the module.
     """
 
-    proved: ModelGraph
+    proved: GraphView
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
     learning: float = 0.0

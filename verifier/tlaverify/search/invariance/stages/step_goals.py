@@ -12,9 +12,9 @@ def try_proved_lemmas(run: InferenceRun) -> Synthesised | None:
     """Let the steps assume everything that is proved. This needs no circuit."""
     pause(Cost.PROOF)
     model = run.shared.proved
-    if not (names := model.graph.conjuncts[::-1]):
+    if not (names := list(model.rows)[::-1]):
         return None
-    formulas = [model.graph.rows[name].formula for name in names]
+    formulas = [model.rows[name].formula for name in names]
     return try_proof(
         model.propose_predicates(model.use_proved_types(run.problem, names), formulas), Depth.PATIENT
     )

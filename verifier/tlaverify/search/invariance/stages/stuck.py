@@ -66,15 +66,15 @@ def _splice_open_step(run: InferenceRun, lemmas: list[Term]) -> OpenStep | None:
 def _describe_failed_cell(run: InferenceRun) -> str:
     """Name the action at which the prover has failed most often, or else those that change the goal."""
     model, problem = run.shared.proved, run.problem
-    subjects = {model.name_step_goal(step).name: "a premise about steps" for step in problem.steps}
-    subjects[model.name_formula(problem.searched, "Property").name] = "it"
+    subjects = {model.whole.name_step_goal(step).name: "a premise about steps" for step in problem.steps}
+    subjects[model.whole.name_formula(problem.searched, "Property").name] = "it"
     for key, _ in model.prover.blame.most_common():
         if key.conjunct in subjects and key.column != NEXT:
             action = (
                 "the initial states" if key.column == INIT else problem.system.actions[key.column - 1].name
             )
             return f"the solvers could not prove {subjects[key.conjunct]} for {action}"
-    if run.shared.open_types and not model.graph.rows:
+    if run.shared.open_types and not model.rows:
         return "its types are not known to be inductive"
     own = set(variables_in(problem.stated, problem.system.definitions))
     assigned = get_dependencies(problem.system).assigned

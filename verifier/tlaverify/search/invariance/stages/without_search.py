@@ -28,7 +28,7 @@ from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.few_states import enumerate_states
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open, try_proof
-from tlaverify.search.invariance.proof import InvariantProof, ModelGraph
+from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.invariance.stages.sources import prove_with_predicates
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
@@ -103,7 +103,7 @@ def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
     own = set(variables_in(run.problem.searched, definitions))
     read = {
         name: common
-        for name, row in run.shared.proved.graph.rows.items()
+        for name, row in run.shared.proved.rows.items()
         if not row.consecution.is_consequence and (common := own & {*variables_in(row.formula, definitions)})
     }
     if len(read) == run.implied_by or own != set().union(*read.values()):
@@ -117,7 +117,7 @@ def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
 
 def _derive(run: InferenceRun, names: Sequence[str]) -> InvariantProof | None:
     model = run.shared.proved
-    formulas = [model.graph.rows[name].formula for name in names]
+    formulas = [model.rows[name].formula for name in names]
     return model.propose_consequence(model.use_proved_types(run.problem, names), formulas, Depth.GLANCE)
 
 
@@ -197,8 +197,8 @@ def try_enumeration(run: InferenceRun) -> Synthesised | None:
     if not (states := enumerate_states(problem)):
         return None
     pause(Cost.PROOF)
-    model = ModelGraph(problem.system, run.checker)  # ``small`` has a system of its own
-    every = model.name_formula(disjunction([*states]), "States")
+    model = GraphView(problem, run.checker)  # this proof neither uses nor yields lemmas
+    every = model.whole.name_formula(disjunction([*states]), "States")
     proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
     plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), helpers=Helpers.EXPANDED)
     scope, steps = proof.scope, []

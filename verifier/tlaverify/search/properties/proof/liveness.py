@@ -21,7 +21,7 @@ from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, negati
 from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, Liveness
 from tlaverify.search.properties.proof.quantifiers import FairnessLemmas
 from tlaverify.search.properties.proof.titles import name_fact
-from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by
+from tlaverify.search.properties.proof.writer import LocalCall, ProofWriter, StepList, by
 from tlaverify.search.properties.ranking.rules import (
     Component,
     Helpful,
@@ -108,7 +108,7 @@ class LivenessProof:
         """The numbers of the facts before fact k, without an empty first one."""
         return [i for i in range(k) if i or self._facts[i] != TRUE]
 
-    def _list_definitions(self) -> Iterator[tuple[str, str]]:
+    def _list_definitions(self) -> Iterator[tuple[str | LocalCall, str]]:
         w = self._w
         for k in self._list_before(len(self._facts)):
             if k == 0 and self._ranking.kept:  # PTL does not expand it then
@@ -121,17 +121,17 @@ class LivenessProof:
                 if bounds := [
                     f"\\A {b.symbol.name} \\in {w.print_line(b.domain)}" for b in component.bounds if b.domain
                 ]:
-                    yield self._fact[k], " : ".join([*bounds, self._state_each(k)])
+                    yield self._fact[k], " : ".join([*bounds, str(self._state_each(k))])
 
-    def _state_each(self, k: int, arguments: Sequence[str] = ()) -> str:
+    def _state_each(self, k: int, arguments: Sequence[str] = ()) -> LocalCall:
         """Fact k for one value of its bound variables."""
         names = arguments or [b.symbol.name for b in self._ranking.components[k - self._first].bounds]
-        return f"{self._w.name(f'{self._fact[k]}At')}({', '.join(names)})" if names else self._fact[k]
+        return LocalCall(self._w.name(f"{self._fact[k]}At") if names else self._fact[k], names)
 
     def _is_action(self, k: int) -> bool:
         return mentions_next(self._facts[k], self._w.system.definitions)
 
-    def _write_always(self, k: int, formula: str) -> str:
+    def _write_always(self, k: int, formula: str | LocalCall) -> str:
         return f"[][{formula}]_{self._w.subscript}" if self._is_action(k) else f"[]{formula}"
 
     def _list_unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
@@ -139,7 +139,7 @@ class LivenessProof:
         for k in (k for k in numbers if self._fact[k] != "FALSE"):
             yield self._fact[k]
             if k >= self._first:
-                yield self._state_each(k).partition("(")[0]
+                yield self._state_each(k).name
 
     def _state_stage(self, k: int) -> list[str]:
         """The formulas that say that the facts before fact k always hold."""
@@ -156,11 +156,8 @@ class LivenessProof:
             if k < self._first:
                 cited.append(steps.add(claim, self._prove_later(steps, k)))
             else:
-                claim = (
-                    f"ASSUME {', '.join(self._state_stage(k))} PROVE {claim}"
-                    if self._state_stage(k)
-                    else claim
-                )
+                if assumed := self._state_stage(k):
+                    claim = f"ASSUME {', '.join(assumed)} PROVE {claim}"
                 reason = _describe_reason(self._ranking.components[k - self._first])
                 cited.append(steps.add(claim, self._prove_component(steps, k), reason))
             if len(cited) >= _MAX_CHAIN and k < last:
@@ -225,16 +222,16 @@ class LivenessProof:
         each = self._state_each(k)
         if needs_finite_bounds(component):
             settled = w.name("Settled")
-            call = f"{settled}({each.partition('(')[2]}"
+            call = LocalCall(settled, each.arguments)
             steps.define((call, f"<>{self._write_always(k, each)}"))
             inner = steps.nest()
             inner.suffices(f"<>{self._write_always(k, each)}", by("PTL", unfold=[settled]))
             proof = self._prove_for_one(inner, k, component, follows, now)
             return self._prove_for_finitely_many(
-                steps, k, component.bounds, steps.add(w.print_each(component.bounds, call), proof)
+                steps, k, component.bounds, steps.add(w.print_each(component.bounds, str(call)), proof)
             )
         every = steps.add(
-            w.print_each(component.bounds, each),
+            w.print_each(component.bounds, str(each)),
             self._prove_for_one(steps.nest(), k, component, follows, now),
         )
         return steps.conclude(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
@@ -246,7 +243,7 @@ class LivenessProof:
         if isinstance(component, Helpful):
             return self._prove_by_fairness(steps, k, component, follows, now)
         each = self._state_each(k)
-        premise, own = steps.add(self._w.print_block(component.premise), follows), each.partition("(")[0]
+        premise, own = steps.add(self._w.print_block(component.premise), follows), each.name
         match component:
             case Monotone():
                 holds = self._w.name("Reached")
@@ -263,7 +260,7 @@ class LivenessProof:
         """Lamport's rules WF1 and SF1, for a target that is never reached."""
         w, fair, each = self._w, helpful.fair, self._state_each(k)
         known = [i for i in self._list_before(k) if not self._is_action(i)]
-        own = [] if each == "FALSE" else [each.partition("(")[0]]
+        own = [] if each.name == "FALSE" else [each.name]
         region = f"~{each} => " if own else ""
         cited = [self._state_fair(steps, fair)]
         effects = [] if fair.taken == FALSE else [self._print(negation(fair.taken), fair.bounds)]
@@ -293,10 +290,10 @@ class LivenessProof:
         return outer.add(self._print(fair.formula, fair.bounds), proof)
 
     def _prove_by_induction(
-        self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str
+        self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: LocalCall
     ) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
-        w, own = self._w, each.partition("(")[0]
+        w, own = self._w, each.name
         below = w.name("At" if isinstance(component, Position) and not component.last else "Below")
         some, settles, claim, n = (w.name(x) for x in ("Ranked", "Settles", "Claim", "n"))
         number, names = ref(placeholder(n)), [below, own]
@@ -313,18 +310,14 @@ class LivenessProof:
             bound = w.print_block(component.state_at(number))
             ranked, witness = w.print_block(component.present), ""
             if component.last:
-                bound, ranked, witness = (
-                    w.print_block(
-                        conjunction([builtin("<", Num(0), number), component.state_all_before(number)])
-                    ),
-                    "TRUE",
-                    f"{length} + 1",
-                )
+                is_positive = builtin("<", Num(0), number)
+                bound = w.print_block(conjunction([is_positive, component.state_all_before(number)]))
+                ranked, witness = "TRUE", f"{length} + 1"
         steps.define(
-            (f"{below}({n})", bound),
+            (LocalCall(below, [n]), bound),
             *([] if witness else [(some, ranked)]),
             (settles, f"<>[][{each}]_{w.subscript}"),
-            (f"{claim}({n})", f"[]({below}({n}) => {settles})"),
+            (LocalCall(claim, [n]), f"[]({below}({n}) => {settles})"),
         )
         base = steps.nest()
         none = base.add(f"~{below}(0)", by(*typed, unfold=[below]))
@@ -357,7 +350,7 @@ class LivenessProof:
         return steps.conclude(by(ends, idle, "PTL", unfold=[settles]))
 
     def _rank(
-        self, steps: StepList, component: Measure | Shrinking, premise: str, each: str
+        self, steps: StepList, component: Measure | Shrinking, premise: str, each: LocalCall
     ) -> tuple[list[str], str]:
         """Define Rank. Returns the steps that it is a natural number, and the step that it does not grow."""
         w, rank, facts = self._w, self._w.name("Rank"), []
@@ -375,7 +368,7 @@ class LivenessProof:
             steps.add(f"{value} \\in Nat", by(*facts[:2], unfold=[rank])) for value in (rank, f"{rank}'")
         ]
         claim = f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})"
-        return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.partition("(")[0]]))
+        return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.name]))
 
     def _prove_for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
         r"""``\A x \in S : <>[]F(x)`` implies ``<>[]\A x \in S : F(x)`` if S is finite."""
@@ -385,15 +378,15 @@ class LivenessProof:
         whole = " \\X ".join(map(w.print_operand, domains))
         one = self._state_each(k, [x] if len(bounds) == 1 else [f"{x}[{i}]" for i, _ in enumerate(bounds, 1)])
         steps.define(
-            (f"{every}({part})", f"\\A {x} \\in {part} : {one}"),
-            (f"{claim}({part})", f"<>{self._write_always(k, f'{every}({part})')}"),
+            (LocalCall(every, [part]), f"\\A {x} \\in {part} : {one}"),
+            (LocalCall(claim, [part]), f"<>{self._write_always(k, f'{every}({part})')}"),
         )
         inner = steps.nest()
         none = inner.add(f"{every}({{}})", by(unfold=[every]))
         empty = steps.add(f"{claim}({{}})", inner.conclude(by(none, "PTL", unfold=[claim])))
         inner, more = steps.nest(), f"{part} \\cup {{{x}}}"
         added = inner.add(f"{every}({part}) /\\ {one} => {every}({more})", by(unfold=[every]))
-        own = inner.add(f"{w.name('Settled')}({one.partition('(')[2]}", by(each))
+        own = inner.add(str(LocalCall(w.name("Settled"), one.arguments)), by(each))
         step = steps.add(
             f"ASSUME NEW {part}, NEW {x} \\in {whole} PROVE {claim}({part}) => {claim}({more})",
             inner.conclude(by(added, own, "PTL", unfold=[claim, w.name("Settled")])),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
@@ -34,6 +35,17 @@ _TIGHT: Final = ("[]", "<>", "~", "=", "\\in", "<", "<=", "[]_", "<<>>_", "WF_",
 """Operators that bind more tightly than a conjunction."""
 
 
+@dataclass(frozen=True, slots=True)
+class LocalCall:
+    """An operator that a proof defines, with its arguments or parameters."""
+
+    name: str
+    arguments: Sequence[str] = ()
+
+    def __str__(self) -> str:
+        return f"{self.name}({', '.join(self.arguments)})" if self.arguments else self.name
+
+
 class StepList:
     """The steps of one level of a proof."""
 
@@ -54,15 +66,15 @@ class StepList:
     def suffices(self, statement: str, proof: Draft) -> None:
         self._steps.append(DraftStep("", f"SUFFICES {statement}", proof))
 
-    def define(self, *definitions: tuple[str, str]) -> None:
+    def define(self, *definitions: tuple[str | LocalCall, str]) -> None:
         """Define operators, each by its head and body, and hide their definitions."""
         if not definitions:
             return
         rows = []
         for head, body in definitions:
-            fits = "\n" not in body and len(head) + len(body) < _WIDTH
+            fits = "\n" not in body and len(str(head)) + len(body) < _WIDTH
             rows += [f"{head} == {body}"] if fits else [f"{head} ==", *(f"  {r}" for r in body.split("\n"))]
-        bodies = {head.partition("(")[0]: body for head, body in definitions}
+        bodies = {head if isinstance(head, str) else head.name: body for head, body in definitions}
         self._steps.append(DraftStep("", "DEFINE " + "\n       ".join(rows), defines=tuple(bodies.items())))
         self._steps.append(DraftStep("", "HIDE DEF " + ", ".join(bodies)))
 
