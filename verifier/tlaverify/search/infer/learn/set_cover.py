@@ -31,7 +31,7 @@ class SetCover(Learner):
 
     def propose_clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
         # a written predicate may be much harder to prove than the clause that this CTI needs
-        if resolving := [x for x in super().clauses(cti, state, written) if state.resolves(x, cti)]:
+        if resolving := [x for x in super().propose_clauses(cti, state, written) if state.resolves(x, cti)]:
             return resolving
         relevant, every = cti.oracle.slice(cti), frozenset(cti.oracle.sample.instance.system.variables)
         out: dict[Lemma, None] = {}
