@@ -18,6 +18,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effort
+from tlaverify.search.engine.turns import note_progress
 from tlaverify.search.graph.attempts import MOST_PASSES, Depth, OpenCell, choose_first_effort, climb_ladder
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import NEXT, CellFailure, CellKey, CellPlan, CellProof
@@ -369,6 +370,8 @@ class _Rounds:
                     plan, assumptions=plan.assumptions - needless, effort=effort
                 )
         self._note_assumptions(key)
+        if self._builder.is_step_goal(key):  # a refinement has many premises, and only one verdict
+            note_progress()
         if plan.draft is None:  # a draft may cite what only this graph's module has
             prover.successes.setdefault(key, []).append(plan)
         if plan.helpers is Helpers.SETS_HIDDEN:
