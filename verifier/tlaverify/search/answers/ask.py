@@ -94,14 +94,16 @@ class InvariantSearch:
         roots = tuple(dict.fromkeys((self._file.parent, own.parent, *self.roots)))
         path = self.proof_file or own.with_name(f"{own.stem}Inductive.tla")
         self.checker = CellTrials(Checker(self.prover, self.cache), self.workspace, path, roots, self.status)
-        for module in self.subject.program.modules.values() if self.proof_file else ():
+        if self.proof_file:
+            self._refuse_shadowed_modules()
+
+    def _refuse_shadowed_modules(self) -> None:
+        for module in self.subject.program.modules.values():
             nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
-            other = next(filter(Path.is_file, nearby), nearby[0])
-            if (
-                not module.library
-                and other.is_file()
-                and os.path.realpath(other) != os.path.realpath(module.path)
-            ):
+            other = next(filter(Path.is_file, nearby), None)
+            if module.library or other is None:
+                continue
+            if os.path.realpath(other) != os.path.realpath(module.path):
                 message = f"a proof in {self.checker.path} would be about {other}, not about {module.path}"
                 hint = "write the proof beside the specification, or into a folder without a copy of it"
                 raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])

@@ -25,6 +25,7 @@ from tlaverify.search.properties.outcome import PropertyOutcome
 _SECONDS: Final = 5.0
 """The nominal seconds for each step, at budget 1.  If an assumption helps at all, it helps at once."""
 _REFUTING_SECONDS: Final = 1.5
+"""One turn of a search, because each open check pays it."""
 _STATES: Final = 2_000
 """A limit of 1 is exceeded within a few steps."""
 

@@ -12,6 +12,7 @@ from tlaverify.search.answers.subject import Subject
 from tlaverify.search.engine.turns import get_seconds_spent
 
 _PROBED_STATES: Final = 20
+"""Enough to take most actions, and few enough to afford in the costliest model."""
 _COSTLY_SECONDS: Final = 0.5
 """If the first few states take so long, a search cannot afford the hundreds that it needs as evidence."""
 _FIRST_STATES: Final = 500

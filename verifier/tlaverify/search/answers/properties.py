@@ -34,7 +34,7 @@ from tlaverify.search.properties.ranking.rules import Shrinking
 from tlaverify.search.properties.reduction import Reduced, Reducer
 
 _MAX_ROUNDS: Final = 4
-"""How often the search starts again: with another instance, another assumption, or without the step map."""
+"""The first search, and one each for another instance, another assumption, and no step map."""
 _SMALL_STATES: Final = 5_000
 """This search for a violation runs in each round, and the TLC model has its own, so it stays short."""
 
@@ -185,7 +185,8 @@ class PropertySearch:
         A false premise need not violate the property, because the ranking may be wrong. Its instance is
         added to the reducer, and the attempt has no outcome.
         """
-        states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
+        states = conjunction([state for part in parts for state in part.states])
+        steps = [step for part in parts for step in part.steps]
         conjectures = reducer.guess_holders() if any(r.ranking for r in parts) else ()
         if _counts_sets(parts):
             finite = self.invariants.constants.propose_finiteness()

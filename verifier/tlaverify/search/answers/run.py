@@ -74,13 +74,16 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 10.0
-"""For so long, the exploration takes turns with the searches."""
+"""For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
-"""If more states can decide the result, the run goes on for up to this many nominal seconds."""
+"""If more states can decide the result, the run goes on for up to this many nominal seconds.
+
+A user still waits for that; ``verify check`` is for longer runs.
+"""
 _NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
 _PATIENCE: Final = 20.0
@@ -88,17 +91,26 @@ _PATIENCE: Final = 20.0
 _LEAST_PROPERTY_SECONDS: Final = 6.0
 """A temporal property begins late, so it gets this much even then."""
 _NARROWING_SHARE: Final = 0.1
-"""The further share of the budget in which open invariants are tried with stronger assumptions."""
+"""The further share of the budget in which open invariants are tried with stronger assumptions.
+
+It is small, because most of them stay open.
+"""
 _LATE_WEIGHT: Final = 3
-"""A temporal property gets a third of the time of an invariant's search."""
+"""A temporal property gets a third of the time of an invariant's search.  It is less likely to be proved."""
 _PROPERTY_DELAY: Final = 20.0
 """A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
 _UNREDUCED_STATES: Final = 120_000
-"""The states in which to look for a violation that SYMMETRY or VIEW hides, if a search suggests one."""
+"""The states in which to look for a violation that SYMMETRY or VIEW hides, if a search suggests one.
+
+A reduction saves a large factor, so this needs many.
+"""
 _SMALL_STATES: Final = 10_000
-"""The states to explore in a small instance, at budget 1."""
+"""The states to explore in a small instance, at budget 1.  They take about a second."""
 _EVIDENCE_STATES: Final = 3_000
-"""The number of the model's states in which the search tests each lemma."""
+"""The number of the model's states in which the search tests each lemma.
+
+Each atom is evaluated in all of them.
+"""
 _BRIEF_SECONDS: Final = 1.5
 """For a proof of freedom from deadlock, which the exploration usually settles too."""
 _NEEDLESS_PROOF_SECONDS: Final = 3.0

@@ -29,7 +29,10 @@ from tlaverify.search.infer.problem.counting import counts_state
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 _MAX_FAILURES: Final = 2
-"""After this many steps have failed with the whole portfolio, the others get only its first passes."""
+"""After this many steps have failed with the whole portfolio, the others get only its first passes.
+
+Each such failure takes seconds, and the proof is valid without the change.
+"""
 
 
 def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:

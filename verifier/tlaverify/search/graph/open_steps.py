@@ -13,8 +13,9 @@ from tlaverify.obligations.generate import proof_contexts
 MAX_OPEN_STEPS: Final = 4
 """A search takes seconds for each step, and more open steps than this suggest that a lemma is missing."""
 _STEP_LIMITS: Final = 8.0, 3
+"""Nominal seconds and depth for each step.  All open steps together get about half a theorem's time."""
 _THEOREM_LIMITS: Final = 60.0, 4
-"""Nominal seconds and depth for each step, and those of ``verify prove`` for the whole claim."""
+"""The same for a whole claim: the defaults of ``verify prove``."""
 
 
 def prove_open_steps(

@@ -254,7 +254,11 @@ class _Run:
             save_plans(cache.modules, file, self._problem, self._graph)
         assumptions = self._problem.list_assumptions(self._list_unused_assumptions())
         unsaid = () if proof or interrupted else guess_assumptions(self._problem)
-        scope, definitions = self._builder.scope, {name: r.definition for name, r in self._graph.rows.items()}
+        scope = self._builder.scope
+        definitions = {name: row.definition for name, row in self._graph.rows.items()}
+        claim = InvarianceClaim(
+            scope.specification, scope.print_operand(self._candidate.formula), definitions
+        )
         return InductionTable(
             self._question,
             self._subject,
@@ -262,9 +266,7 @@ class _Run:
             invariants=tuple(name for name, _ in self._invariants),
             columns=self._columns,
             rows=tuple(self._list_rows()),
-            claim=InvarianceClaim(
-                scope.specification, scope.print_operand(self._candidate.formula), definitions
-            ),
+            claim=claim,
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             untyped=tuple(v.name for v in self._untyped),
             types=() if proof or interrupted else self._suggest_flag_for_types(),
@@ -375,12 +377,9 @@ class _Run:
             *(f"{r.step} is not proved: {explain_failure(r)}" for r in results if not r.proved),
             self._search.find_objection(claim, assumed, snapshot, results) or "",
         )
-        return (
-            None if objections[0] else text,
-            objections[0],
-            max((r.work for r in results), default=0.0),
-            assumed,
-        )
+        objection = objections[0]
+        hardest = max((result.work for result in results), default=0.0)
+        return None if objection else text, objection, hardest, assumed
 
     def _list_rows(self) -> Iterator[ConjunctRow]:
         for conjunct in self._candidate.conjuncts:

@@ -24,7 +24,7 @@ from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_prob
 from tlaverify.search.infer.samples.instances import Violated
 
 _MAX_WORK_SHARE: Final = 0.2
-"""Share of the work that ``verify infer`` would do."""
+"""Share of the work that ``verify infer`` would do.  The other strategies need time, too."""
 
 
 def infer_types(system: TransitionSystem) -> tuple[Term, ...]:

@@ -7,6 +7,7 @@ annotation assistant for ESC/Java" (2001).
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Final
 
@@ -71,6 +72,18 @@ def _propose_shape(path: Path) -> tuple[_Candidate, ...]:
     return () if path.shape is None else (_Candidate(path, path.shape),)
 
 
+def _exchange(
+    candidates: list[_Candidate],
+    failed: list[_Candidate],
+    weaken: Callable[[_Candidate], Iterable[_Candidate]],
+) -> list[_Candidate]:
+    """Put weaker candidates in the place of each failed one."""
+    result: list[_Candidate] = []
+    for candidate in candidates:
+        result += weaken(candidate) if candidate in failed else [candidate]
+    return result
+
+
 class Shapes:
     """The shapes of some variables, which all goals about these variables share.
 
@@ -117,9 +130,9 @@ class Shapes:
         if not (candidates := self._candidates):
             return False
         if false := self._find_refuted(candidates):
-            candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
+            candidates = _exchange(candidates, false, lambda old: old.if_false)
             copies = self._find_copies(false, candidates)
-            self._candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
+            self._candidates = _exchange(candidates, copies, lambda old: old.if_unproved)
             return True
         facts = [candidate.formula for candidate in candidates]
         if self.unproved.isdisjoint(facts):
@@ -127,7 +140,7 @@ class Shapes:
         failed = [candidate for candidate in candidates if candidate.formula in self.unproved]
         # Without its shape, nothing can be proved about the parts of a value.
         lost = {part for c in failed if c.formula == c.path.shape for part in c.path.list_descendants()}
-        candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
+        candidates = _exchange(candidates, failed, lambda old: old.if_unproved)
         self._candidates = [candidate for candidate in candidates if candidate.path not in lost]
         return bool(failed)
 

@@ -36,7 +36,10 @@ from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induc
 _COMPLETE_INDEX: Final = 1
 """Index of the selection that has all assumptions. A counterexample to it refutes the goal itself."""
 _MAX_EXPENSIVE_SELECTIONS: Final = 4
-"""The first this many selections, and the largest selection, are also tried with a large budget."""
+"""The first this many selections, and the largest selection, are also tried with a large budget.
+
+Each such failure takes seconds.
+"""
 
 _NEXT_STEP_SHARE: Final = 0.1
 """Share of the budget for a goal about every step of Next: proving it action by action is cheaper."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import islice, permutations
+from itertools import permutations
 from typing import Final
 
 from tlaverify.kernel.binders import bind, fresh, instantiate
@@ -144,14 +144,19 @@ def collect_building_blocks(obligation: Obligation) -> BuildingBlocks:
         if is_builtin(t, "Len") or (is_builtin(t, "\\in") and is_builtin(t.args[1], "Seq"))
     )
     closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
+    functions = [term for term in named if term.op.kind is not Kind.BUILTIN]
+    images = [term for term in closed if term.binder is Binder.MAP]
+    existences = [term for term in closed if _states_existence(term)]
+    closed_sequences = [
+        term for term in dict.fromkeys(sequences) if isinstance(term, Apply) and not term.free
+    ]
+    elements = [fact.args[0] for fact in reversed(whole.hypotheses) if is_builtin(fact, "\\in")]
     return BuildingBlocks(
-        tuple(islice((f for f in named if f.op.kind is not Kind.BUILTIN), _MAX_PARTS)),
-        tuple(islice((t for t in closed if t.binder is Binder.MAP), _MAX_PARTS)),
-        tuple(islice((t for t in closed if _states_existence(t)), _MAX_PARTS)),
-        tuple(
-            islice((t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free), _MAX_PARTS)
-        ),
-        tuple(h.args[0] for h in reversed(whole.hypotheses) if is_builtin(h, "\\in"))[:_MAX_PARTS],
+        functions=tuple(functions[:_MAX_PARTS]),
+        images=tuple(images[:_MAX_PARTS]),
+        exist=tuple(existences[:_MAX_PARTS]),
+        sequences=tuple(closed_sequences[:_MAX_PARTS]),
+        elements=tuple(elements[:_MAX_PARTS]),
     )
 
 

@@ -20,7 +20,7 @@ from tlaverify.kernel.sequent import Hypothesis, New, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.scope import Entry, FactEntry, InstanceEntry
 from tlaverify.obligations.cite import stated
 from tlaverify.obligations.context import Context
@@ -35,6 +35,10 @@ _COMMON_OPERATORS: Final = frozenset((
 
 _SAME_RELATION_WEIGHT: Final = 1.25
 """A slight preference: the shared symbols still matter more than a shared relation."""
+
+_FIRST_THRESHOLD: Final = 0.6
+_CONVERGENCE: Final = 2.4
+"""The parameters p and c that Meng and Paulson (2009) recommend for their relevance filter."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +84,7 @@ def list_citable_facts(context: Context, assumes: Sequence[FactEntry] = ()) -> t
             found[fact.statement] = replace(found[fact.statement], assumed=True)
         else:
             text = assumption_text(fact.statement, assumes, context.scope)
-            quoted = _make_citable(text or show(fact.statement, 10_000, names=names), fact, True, context)
+            quoted = _make_citable(text or show(fact.statement, ONE_LINE, names=names), fact, True, context)
             # A word without a meaning here is bound, or else harmless, like a keyword or a field.
             bound = frozenset(
                 word for word in re.findall(r"(?<![\\\w])\w+", quoted.name) if not names.means(word)
@@ -167,7 +171,7 @@ def select_relevant(
         return nearer * shared / (shared + other) if shared else 0.0
 
     out: list[Citable] = []
-    threshold = 0.6
+    threshold = _FIRST_THRESHOLD
     while left and len(out) < most:
         scored = sorted(((score(f), -n, f) for n, f in enumerate(left)), key=lambda s: (-s[0], s[1]))
         taken = [f for s, _, f in scored if s >= threshold and s > 0][: most - len(out)]
@@ -179,5 +183,5 @@ def select_relevant(
         gone = set(map(id, taken))
         left = [f for f in left if id(f) not in gone]
         near.update(s for f in taken for s in f.symbols)
-        threshold += (1 - threshold) / 2.4
+        threshold += (1 - threshold) / _CONVERGENCE
     return out

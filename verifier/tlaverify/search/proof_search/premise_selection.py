@@ -32,6 +32,7 @@ from tlaverify.search.proof_search.shapes import list_enclosing_assumptions
 Selection: TypeAlias = tuple[Addition, ...]
 
 _SMALL_SELECTION: Final = 4
+"""Most steps need only a few facts, so these are tried first."""
 _LARGE_SELECTION: Final = 12
 """Number of facts in the large selections.  Each quantified fact slows the solver down."""
 
@@ -50,18 +51,16 @@ def select_helpful_steps(obligation: Obligation) -> list[Hypothesis]:
     A QED also gets the facts with a theorem's name, because a step that restates a theorem takes that name.
     """
     level, _, label = obligation.step.rpartition("!")[2].partition(">")
-    return [
-        h
-        for h in obligation.hidden
-        if h.name
-        and (
-            (label == "QED" and (h.name.startswith(f"{level}>") or not h.name.startswith("<")))
-            or (
-                h.name.startswith("<")
-                and not (_is_about_another_case(h, obligation) or _has_unrelated_premise(h, obligation))
-            )
-        )
-    ]
+
+    def may_help(fact: Hypothesis) -> bool:
+        is_step = fact.name.startswith("<")
+        if label == "QED" and (not is_step or fact.name.startswith(f"{level}>")):
+            return True
+        if not is_step or _is_about_another_case(fact, obligation):
+            return False
+        return not _has_unrelated_premise(fact, obligation)
+
+    return [fact for fact in obligation.hidden if fact.name and may_help(fact)]
 
 
 def drop_other_conjuncts(obligation: Obligation, own: Sequence[Hypothesis]) -> list[Hypothesis]:

@@ -32,6 +32,7 @@ If it were free, a loop over known queries would never end.
 """
 
 MIN_FACTOR: Final = 0.05
+"""Even a trivial query needs some resources for reading its axioms."""
 _WORK_MARGIN: Final = 3.0
 """A query that resembles a proved query gets this multiple of that query's work, at least MIN_FACTOR.
 
@@ -53,6 +54,7 @@ QUICK: Final = Effort("probe", 0.25)
 BRIEF: Final = Effort("probe", 0.5)
 WHOLE: Final = Effort("probe", 1.0)
 LONG: Final = Effort("search", 1.0)
+"""Growing efforts.  Most queries of a search fail, so a guess gets less than a likely goal."""
 _LONG_TYPED_FACTOR: Final = 2.5
 """The budget of the typed encoding in LONG, as a multiple of that in TYPED."""
 _TEMPORAL: Final = Effort("probe", MIN_FACTOR, ("uninterpreted",))

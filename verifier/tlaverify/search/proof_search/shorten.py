@@ -20,7 +20,10 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 
 _BUDGET_SHARE: Final = 0.1
-"""The share of the budget in which a shorter proof must succeed; else the longer one is kept."""
+"""The share of the budget in which a shorter proof must succeed; else the longer one is kept.
+
+A proof that only just succeeds is no improvement.
+"""
 
 
 @dataclass(frozen=True, slots=True)

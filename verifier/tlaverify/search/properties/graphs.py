@@ -20,16 +20,29 @@ from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.system import TransitionSystem
 
 _SIZES: Final = (2, 3, 4)
+"""A ranking that fits two processes often fails for three or four."""
 _MAX_STATES: Final = 400
 _MAX_SUCCESSORS: Final = 40
 _MAX_STEPS: Final = 4_000
-"""Limits for one instance. Random walks add as many states again if it has more."""
+"""Limits for one instance.
+
+Random walks add as many states again if it has more.  Each candidate is evaluated on all steps.
+"""
 _MAX_ROWS: Final = 64
-"""The number of values of the bound variables that are tried in one instance."""
+"""The number of values of the bound variables that are tried in one instance.
+
+Each value repeats all steps in the table.
+"""
 _MAX_SLOW_VALUES: Final = 200
-"""How often one term may need the slow evaluator, which decides formulas about infinite sets."""
+"""How often one term may need the slow evaluator, which decides formulas about infinite sets.
+
+One such term must not use up the budget.
+"""
 
 Values: TypeAlias = Mapping[Symbol, Value]
+
+_WALK_STARTS: Final = 20
+"""Walks from different explored states reach more phases than walks from the initial ones."""
 
 
 class Truth(NamedTuple):
@@ -65,7 +78,9 @@ class StateGraph:
         instance.allow(STEPS_PER_STATE * _MAX_STEPS)
         try:
             if not reached.complete and states:
-                walked = spread(instance, _MAX_STATES, lambda _: True, states[:: len(states) // 20 + 1])
+                walked = spread(
+                    instance, _MAX_STATES, lambda _: True, states[:: len(states) // _WALK_STARTS + 1]
+                )
                 states = [*seeds, *(s for pair in zip(states, reversed(walked), strict=False) for s in pair)]
             for state in dict.fromkeys(states):
                 if len(moves) >= _MAX_STEPS:

@@ -38,7 +38,10 @@ from tlaverify.search.properties.graphs import StateGraph, Values
 from tlaverify.search.properties.parts import TRUE, for_all, for_some, implies
 
 _MAX_STEPS: Final = 150
-"""The number of steps of one action that are examined in each instance."""
+"""The number of steps of one action that are examined in each instance.
+
+Each is tested against every abstract action, and the prover has the last word.
+"""
 _MAX_ARGUMENTS: Final = 60
 """The ways to pass parameters to an abstract action grow exponentially with their number."""
 _MAX_CONDITIONS: Final = 80
@@ -245,14 +248,14 @@ def _add_conditions(targets: list[Target], steps: list[_Step], tests: Sequence[T
             decided.append(replace(last, condition=TRUE))
             complete = {t.formula for t in decided} >= {t.formula for t in targets if t.action is not None}
             return tuple(decided if complete else targets)
-        rules = [
-            (target, condition, selected)
-            for target in targets
-            for condition, holds in literals.items()
-            if (selected := left & holds)
-            and selected <= implements[target]
-            and left <= holds | literals.get(negation(condition), set())
-        ]
+        rules = []
+        for target, (condition, holds) in product(targets, literals.items()):
+            selected = left & holds
+            if not selected or not selected <= implements[target]:
+                continue
+            has_value = holds | literals.get(negation(condition), set())
+            if left <= has_value:
+                rules.append((target, condition, selected))
         if not rules:
             break
         # prefer a condition that settles its target; then an action to stuttering; then many steps

@@ -25,7 +25,10 @@ from tlaverify.search.properties.parts import Variables, for_some
 ELEMENT: Final = placeholder("element")
 """The variable of a predicate about the elements of a queue."""
 _MAX_BOUNDS: Final = 2
-"""The number of quantified variables in one component of a ranking."""
+"""The number of quantified variables in one component of a ranking.
+
+The table of steps grows exponentially with them.
+"""
 _MAX_TEMPLATES: Final = 400
 """Each template is evaluated in all states of the small instances."""
 _MAX_CUMULATIVE: Final = 40

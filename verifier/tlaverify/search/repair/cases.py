@@ -66,11 +66,8 @@ def _find_actions(version: Version) -> dict[str, Action]:
 def _find_cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dict[str, ast.Step]:
     """The siblings of the QED that assume one action each, by the action's name."""
     parent = version.nodes.get(qed.step.rpartition("!")[0])
-    steps = (
-        s
-        for s in (list_substeps(parent) if parent else ())
-        if s.id.label and not isinstance(s.body, ast.Suffices)
-    )
+    siblings = list_substeps(parent) if parent else ()
+    steps = (step for step in siblings if step.id.label and not isinstance(step.body, ast.Suffices))
     assumed = ((collect_names(*list_premises(step)) & actions.keys(), step) for step in steps)
     return {names.pop(): step for names, step in assumed if len(names) == 1}
 

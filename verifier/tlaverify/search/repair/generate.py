@@ -55,7 +55,9 @@ class GeneratedModule:
 def name_theorem(check: str) -> str:
     """``MutexHolds`` for ``Mutex``, and ``NoDeadlockHolds`` for ``no deadlock``."""
     words = re.findall(r"\w+", check)
-    return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
+    if len(words) > 1:
+        words = [word[0].upper() + word[1:] for word in words]
+    return "".join(words) + "Holds"
 
 
 def _state_conjecture(report: InferReport, name: str) -> Conjecture:

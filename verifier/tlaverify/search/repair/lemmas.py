@@ -101,13 +101,10 @@ class _InvariantRepair:
         steps = [pair for side in induction.sides for pair in induction.find_steps(side).items()]
         lost = {name for name, step in steps if self._fails(version, step)}
         labels = {s.id.text: n for n, s in induction.find_steps(induction.consecution).items()}
-        needs = {
-            name: {
-                labels.get(n, n)
-                for n in collect_names(*list_premises(step), *getattr(step.proof, "facts", ()))
-            }
-            for name, step in induction.find_steps(induction.consecution).items()
-        }
+        needs = {}
+        for name, step in induction.find_steps(induction.consecution).items():
+            cited = collect_names(*list_premises(step), *getattr(step.proof, "facts", ()))
+            needs[name] = {labels.get(word, word) for word in cited}
         while more := {name for name in needs if name not in lost and needs[name] & lost}:
             lost |= more
         return lost

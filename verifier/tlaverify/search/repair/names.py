@@ -38,6 +38,7 @@ from tlaverify.search.repair.statements import (
 from tlaverify.search.repair.workbench import Version, Workbench
 
 _MAX_CANDIDATES: Final = 4
+"""Each candidate for a new name costs a check of the proofs."""
 _SIMILAR: Final = 0.6
 """The least similarity (``difflib``) of two names that suggests a renaming.  It is that library's default."""
 _IDENTIFIER: Final = re.compile(r"\w+")
@@ -148,8 +149,9 @@ class _Follower:
             scores.append((count + len(whole.errors), option))
             if not scores[-1][0] and not usage.frozen:
                 break
-        best = [option for score, option in scores if score == min(s for s, _ in scores)]
-        if usage.frozen and (len(best) > 1 or (removed is None and min(s for s, _ in scores))):
+        least = min(score for score, _ in scores)
+        best = [option for score, option in scores if score == least]
+        if usage.frozen and (len(best) > 1 or (removed is None and least)):
             return removed  # only the proof speaks for the candidate, and not clearly
         return best[0]
 
@@ -166,12 +168,10 @@ class _Follower:
         entries: Mapping[str, Entry] = {n: e for n in scope.names if (e := scope.lookup(n)) is not None}
         listed = (entries.get(n) for n in usage.listed)
         exposed = {s.name for e in listed if isinstance(e, Defined) for s in symbols_in(e.definition.body)}
-        used = {
-            s.name
-            for n in exposed
-            if isinstance(e := entries.get(n), Defined)
-            for s in symbols_in(e.definition.body, before.module.definitions)
-        } | exposed
+        used = set(exposed)
+        for helper in map(entries.get, exposed):
+            if isinstance(helper, Defined):
+                used.update(s.name for s in symbols_in(helper.definition.body, before.module.definitions))
         if isinstance(instance := entries.get(usage.qualifier), InstanceEntry):
             entries, exposed = instance.members, set(instance.members)
         found: dict[str, Entry] = {}

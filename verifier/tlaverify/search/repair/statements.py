@@ -164,12 +164,9 @@ def list_inductions(module: ast.Module) -> list[Induction]:
     for node in stated:
         name, given, goal = get_predicate(node), list_premises(node), get_goal(node)
         if goal and list_operands(goal, "'") and any(isinstance(p, ast.Box) for p in given):
-            initial = (
-                n
-                for n in stated
-                if name_of(get_goal(n)) == name and any("Init" in x for x in collect_names(*list_premises(n)))
-            )
-            other = (n for n in stated if name_of(get_goal(n)) == name and len(list_premises(n)) == 1)
+            concluding = [n for n in stated if name_of(get_goal(n)) == name]
+            initial = (n for n in concluding if any("Init" in x for x in collect_names(*list_premises(n))))
+            other = (n for n in concluding if len(list_premises(n)) == 1)
             unit = units.get(name)
             if name in map(name_of, given):
                 definition = unit if isinstance(unit, ast.OpDef) else None

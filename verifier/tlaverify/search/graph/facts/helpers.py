@@ -71,7 +71,9 @@ def find_large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -
     found: dict[Symbol, None] = {}
     for formula in (*(action.closed for action in system.actions), *invariants):
         size = measure_written_size(formula, system.own, ())
-        for symbol in symbols_in(formula, system.definitions) if size > _MAX_NODES else ():
+        if size <= _MAX_NODES:
+            continue
+        for symbol in symbols_in(formula, system.definitions):
             # The equation of a state function says nothing about its value in the next state.
             has_equation = symbol.level is Level.CONSTANT or symbol not in primed
             if not has_equation or not _is_helper(symbol, system):

@@ -14,6 +14,9 @@ from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.samples.columns import make_tuple_getter
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 
+_SURCHARGE: Final = 0.5
+"""A guard, a quantifier or an atom of a later tier makes a lemma harder, but less than a literal does."""
+
 
 @dataclass(frozen=True, slots=True)
 class Literal:
@@ -64,9 +67,9 @@ class Lemma:
     """
 
     def __init__(self, sorts: Sequence[Term], guards: Sequence[Guard], literals: Sequence[Literal]) -> None:
-        used = sorted(
-            {v for x in literals for v in x.variables} | {v for g in guards for v in (g.left, g.right)}
-        )
+        in_literals = {variable for literal in literals for variable in literal.variables}
+        in_guards = {variable for guard in guards for variable in (guard.left, guard.right)}
+        used = sorted(in_literals | in_guards)
         place = {v: i for i, v in enumerate(used)}
         self.sorts: Final = tuple(sorts[v] for v in used)
         self.guards: Final = tuple(Guard(g.relation, place[g.left], place[g.right]) for g in guards)
@@ -108,9 +111,9 @@ class Lemma:
         """A measure of complexity; simpler lemmas have a smaller weight."""
         literals = 0.0
         for literal in self.literals:
-            literals += 1.5 if literal.atom.tier > 0 else 1.0
-            literals += 0.5 if literal.atom.quantified else 0.0
-        return (literals + 0.5 * len(self.guards), len(self.sorts), repr(self.key))
+            literals += 1.0 + _SURCHARGE if literal.atom.tier > 0 else 1.0
+            literals += _SURCHARGE if literal.atom.quantified else 0.0
+        return (literals + _SURCHARGE * len(self.guards), len(self.sorts), repr(self.key))
 
     def list_instances(self, sample: Sample) -> list[tuple[int, int]]:
         """The ground cubes that the lemma denies, as bit vectors (true atoms, false atoms)."""

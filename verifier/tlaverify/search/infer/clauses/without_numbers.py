@@ -67,7 +67,8 @@ def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     if not is_builtin_of(body, ("=>", "~")):
         return formula
     given = list(conjuncts(body.args[0]))
-    shown = [d for t in body.args[1:] for d in (t.args if is_builtin(t, "\\/") else (t,))]
+    conclusion = body.args[1]
+    shown = list(conclusion.args) if is_builtin(conclusion, "\\/") else [conclusion]
     bounds = list(variables)
     for bound in variables:
         if not is_builtin_of(bound.domain, ("Nat", "Int")):
@@ -118,9 +119,11 @@ def _find_slopes(number: Symbol, formula: Term) -> set[int]:
         return {1, -1} if in_domain else _find_slopes(number, formula.body)
     if is_builtin_of(formula, ("/\\", "\\/", "~", "=>")):
         first = -1 if formula.op.name in ("~", "=>") else 1
-        return {
-            s if n else first * s for n, part in enumerate(formula.args) for s in _find_slopes(number, part)
-        }
+        slopes: set[int] = set()
+        for place, part in enumerate(formula.args):
+            sign = first if place == 0 else 1
+            slopes.update(sign * slope for slope in _find_slopes(number, part))
+        return slopes
     if is_builtin_of(formula, ("<", "<=")):
         for side, slope in enumerate((-1, 1)):
             if formula.args[side] == ref(number) and number not in formula.args[1 - side].free:

@@ -135,10 +135,12 @@ class ActionGrounder:
             raise TooLarge
         grounder.spend(prod(map(len, domains)))
         symbols = [b.symbol for b in term.bounds]
-        return [
-            (self._circuit.and_(g for _, g in row), dict(zip(symbols, (v for v, _ in row), strict=True)))
-            for row in product(*domains)
-        ]
+        rows: list[tuple[Lit, Values]] = []
+        for row in product(*domains):
+            guards = [guard for guard, _ in row]
+            elements = [element for _, element in row]
+            rows.append((self._circuit.and_(guards), dict(zip(symbols, elements, strict=True))))
+        return rows
 
     def _conjoin(self, parts: Iterable[GroundAction]) -> GroundAction:
         grounded = []

@@ -50,12 +50,17 @@ from tlaverify.search.infer.samples.sample import Sample
 _COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
 _UNCOUNTED_SETS: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
 _STATES_PER_SAMPLE: Final = 400
-"""The number of states of each sample that are used."""
+"""Ten times as many rows as terms leave few equations that hold by chance."""
 _INITIAL_ROWS: Final = 40
+"""About one for each term.  A row that refutes a solution is added later."""
 _MAX_TERMS: Final = 40
+"""Gaussian elimination is cubic in the number of terms."""
 _MAX_EQUATION_TERMS: Final = 6
 _MAX_COEFFICIENT: Final = 6
-"""The largest number of terms in an equation, and the largest coefficient."""
+"""The largest number of terms in an equation, and the largest coefficient.
+
+Beyond these, an equation usually fits only the small instances.
+"""
 
 
 def propose_equations(

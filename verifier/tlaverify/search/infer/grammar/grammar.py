@@ -16,7 +16,7 @@ class GrammarRules:
     first          pairs (source, tier) to admit at once. The tier "guard" is for relations between constants,
                    which a clause may have only as side conditions.
     later          the sources of tier 1, 2 and so on, admitted when a learner first asks for the tier.
-    max_instances  the largest number of ground instances of one atom.
+    max_instances  the largest number of ground instances of one atom.  Each is evaluated in all states.
     subsets        whether a parameter of an atom may range over all subsets of a set.
     """
 

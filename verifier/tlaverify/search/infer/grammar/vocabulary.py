@@ -19,6 +19,7 @@ from tlaverify.search.infer.samples.sample import Sample
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others.  It lies above all real tiers."""
 _MAX_CONDITIONS: Final = 2
+"""The conditions under which an atom has a value become part of it.  More would make lemmas unreadable."""
 _MAX_GROUND: Final = (15, 15, 22.5, 22.5)
 """The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom.
 

@@ -22,6 +22,9 @@ _MAX_RELATED: Final = 12
 The ground instances of a lemma grow exponentially with its variables.
 """
 
+_REFUTATIONS_PER_NODE: Final = 50
+"""For the meter: looking through so many takes as long as one node."""
+
 
 class Generaliser:
     """Makes the most general lemmas that hold in all samples.
@@ -185,7 +188,7 @@ def make_refuter(
     def refute(chosen: tuple[int, ...]) -> int | None:
         if len(known) >= limit:
             raise NoMoreCovers
-        charge(Operation.LEARNER_NODE, len(known) // 50)
+        charge(Operation.LEARNER_NODE, len(known) // _REFUTATIONS_PER_NODE)
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
         if alike is None:

@@ -26,14 +26,13 @@ def widen_labels(lemma: Lemma, table: AtomTable, holds: Callable[[Lemma], bool])
     for n, literal in enumerate(lemma.literals):
         if not literal.positive or (compared := _split_comparison(literal.atom)) is None:
             continue
-        labels = [
-            other[1]
-            for atom in table.atoms
-            if atom.sorts == literal.atom.sorts
-            and (other := _split_comparison(atom))
-            and other[0] == compared[0]
-            and (atom is literal.atom or (holds(_replace_atom(lemma, n, atom)) and (alone or occurs(atom))))
-        ]
+        labels = []
+        for atom in table.atoms:
+            other = _split_comparison(atom) if atom.sorts == literal.atom.sorts else None
+            if other is None or other[0] != compared[0]:
+                continue
+            if atom is literal.atom or (holds(_replace_atom(lemma, n, atom)) and (alone or occurs(atom))):
+                labels.append(other[1])
         if len(labels) > 1:
             term = builtin("\\in", compared[0], builtin("{}", *labels))
             lemma = _replace_atom(lemma, n, table.adopt(replace(literal.atom, term=term)))

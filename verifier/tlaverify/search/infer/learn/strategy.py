@@ -50,7 +50,7 @@ class SizePlan:
     held: str
     tests: str
     ground_limits: tuple[int, int, int]
-    states: int = 4000
+    states: int = 4000  # each atom is evaluated in all of them
     sequences: bool = False
     wider_steps: bool = False
     deep: Sequence[tuple[int, int]] = ()
@@ -99,18 +99,14 @@ def read_strategies(text: str) -> dict[str, InferenceStrategy]:
             name = fields.pop("kind")
         return _LEARNERS[name](**fields)
 
-    return {
-        name: InferenceStrategy(
-            **data["defaults"]
-            | own
-            | {
-                "sizes": SizePlan(**own["sizes"]),
-                "grammar": GrammarRules(**own.get("grammar", {})),
-                "learners": tuple(map(make_learner, own["learners"])),
-            }
-        )
-        for name, own in data["strategy"].items()
-    }
+    strategies = {}
+    for name, own in data["strategy"].items():
+        settings = data["defaults"] | own
+        settings["sizes"] = SizePlan(**own["sizes"])
+        settings["grammar"] = GrammarRules(**own.get("grammar", {}))
+        settings["learners"] = tuple(map(make_learner, own["learners"]))
+        strategies[name] = InferenceStrategy(**settings)
+    return strategies
 
 
 STRATEGIES: Final = read_strategies((Path(__file__).parents[1] / "strategies.toml").read_text("utf-8"))

@@ -40,7 +40,10 @@ from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample
 
 _PRUNE_FROM: Final = 6
-"""The number of lemmas at which unneeded ones are first removed; later, after every third new one."""
+"""The number of lemmas at which unneeded ones are first removed; later, after every third new one.
+
+With fewer, the queries for pruning cost more than they save.
+"""
 _MAX_ROUNDS_FACTOR: Final = 3
 """Cheap rounds extend a turn to at most this multiple of its rounds.
 

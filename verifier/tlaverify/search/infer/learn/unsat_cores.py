@@ -34,6 +34,7 @@ _MAX_CORE_LITERALS: Final = 12
 _MAX_LITERALS: Final = 7
 """The largest number of literals in a clause.  A longer one usually describes a single state."""
 _MAX_VARIABLES: Final = 5
+"""The ground instances of a lemma grow exponentially with its variables."""
 _SHORT: Final = 2
 """The number of literals with which a clause is short enough to look for no other.
 

@@ -12,7 +12,6 @@ from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
-    Kind,
     Level,
     Symbol,
     Term,
@@ -124,12 +123,3 @@ def _is_formula(term: Term) -> bool:
     if isinstance(term, Bind):
         return term.binder in (Binder.FORALL, Binder.EXISTS)
     return is_builtin_of(term, _FORMULAS)
-
-
-def find_definition(lemma: Lemma) -> Symbol | None:
-    """Return the defined symbol if the lemma is just that definition; else None."""
-    if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
-        return None
-    term = lemma.literals[0].atom.term
-    named = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and not term.args
-    return term.op if isinstance(term, Apply) and named else None

@@ -35,6 +35,7 @@ from tlaverify.search.infer.mining.walks import Walks
 _ROWS: Final = 700
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
 _FIRST_ROWS: Final = 60
+"""A term without a value in so many rows is too rare to be worth a column."""
 _MAX_NODES: Final = 60_000
 """The largest number of cubes that one search in one scope visits.
 
@@ -51,6 +52,9 @@ _MANY_STATES: Final = 8
 _MAX_REFUTED: Final = 12
 _MAX_RESULTS: Final = 6
 """Each candidate is evaluated in all reachable states, so only the best few are tested."""
+
+_CUBES_PER_NODE: Final = 50
+"""For the meter: so many cubes take as long as one node of a learner."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -176,7 +180,7 @@ class _Search:
             excluded = self._count(reduce(and_, (x.true for x in literals)))
             if excluded >= self._least:
                 yield _Cube(self._table, literals, excluded)
-        charge(Operation.LEARNER_NODE, (_MAX_NODES - self._left) // 50)
+        charge(Operation.LEARNER_NODE, (_MAX_NODES - self._left) // _CUBES_PER_NODE)
 
     def _extend(
         self, chosen: tuple[_Literal, ...], possible: int, true: int, left: Sequence[_Literal], size: int

@@ -136,9 +136,10 @@ class TermColumns:
         self.terms.extend([term for term in dict.fromkeys(terms) if term not in self.terms and self[term]])
 
     def _is_key(self, term: Term) -> bool:
-        return any(isinstance(v, Model) for v in self[term]) or any(
-            term == ref(b.symbol) and self.is_constant(b.domain or term) for b in self.scope
-        )
+        if any(isinstance(value, Model) for value in self[term]):
+            return True
+        domains = (bound.domain or term for bound in self.scope if term == ref(bound.symbol))
+        return any(map(self.is_constant, domains))
 
     def _place_sites(self, sites: Sequence[Site]) -> Iterator[Term]:
         variables = {bound.domain: ref(bound.symbol) for bound in self.scope}

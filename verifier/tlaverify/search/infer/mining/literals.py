@@ -50,6 +50,9 @@ _MAX_HELPERS: Final = 12
 _MAX_LABELS: Final = 30
 """A term with more values than this is data, and comparing it with each would flood the literals."""
 
+_ROWS_PER_NODE: Final = 20
+"""For the meter: so many rows take as long as one node of a learner."""
+
 
 @dataclass(frozen=True, slots=True)
 class MinedComparison:
@@ -84,7 +87,9 @@ class MinedComparison:
                 true |= below & right.get(number, 0)
             return true, _list_rows(left, int) & _list_rows(right, int) & ~true
         for whole, rows in right.items():
-            for element in whole if isinstance(whole, frozenset) else ():
+            if not isinstance(whole, frozenset):
+                continue
+            for element in whole:
                 true |= rows & left.get(element, 0)
         return true, _list_rows(left, object) & _list_rows(right, frozenset) & ~true
 
@@ -236,7 +241,7 @@ def list_rows(walks: Walks, state: State, scope: Scope) -> list[Row]:
         assert bound.domain is not None
         elements = walks.compile_members(bound.domain, tuple(b.symbol for b in scope[:number]))
         rows = [(*row, element) for row in rows for element in elements(state, *row)]
-    charge(Operation.LEARNER_NODE, 1 + len(rows) // 20)
+    charge(Operation.LEARNER_NODE, 1 + len(rows) // _ROWS_PER_NODE)
     return [(walks, state, row) for row in rows]
 
 
@@ -265,5 +270,5 @@ def compute_column(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
         value = evaluators[walks](state, *[values[i] for i in places])
         if value is not None:
             column[value] = column.get(value, 0) | 1 << number
-    charge(Operation.LEARNER_NODE, len(rows) // 20)
+    charge(Operation.LEARNER_NODE, len(rows) // _ROWS_PER_NODE)
     return column

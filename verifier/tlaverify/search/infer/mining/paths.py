@@ -32,6 +32,7 @@ from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.types import widen
 
 _MAX_DEPTH: Final = 5
+"""Enough for a field of a message in a queue between two nodes.  Each level multiplies the paths."""
 _MAX_VALUES: Final = 600
 """The number of values from which the shape of one path is read.
 

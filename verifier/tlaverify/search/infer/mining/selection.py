@@ -27,6 +27,7 @@ With fewer, the slower prover must find the rare counterexamples.
 """
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
+"""A selection that needs more lemmas or rounds is probably enumerating special cases."""
 _MAX_SECONDS: Final = 15.0
 """The nominal seconds between two questions to the prover.  Successful selections take less than half."""
 _MAX_DROPPED: Final = 5
@@ -39,7 +40,10 @@ _GROUP: Final = 20
 Against a single one, many clauses fit by chance.
 """
 _MAX_TRIALS: Final = 5
-"""The lemmas that are tried in a row against the counterexamples of one action."""
+"""The lemmas that are tried in a row against the counterexamples of one action.
+
+Each needs new spliced states.
+"""
 _NODES_PER_CONJECTURE: Final = 10
 """The average cost of compiling a conjecture and testing it in a few states."""
 _CLOSE_SECOND: Final = 0.9

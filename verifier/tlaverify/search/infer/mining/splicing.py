@@ -34,6 +34,23 @@ _MAX_SUCCESSORS: Final = 25
 An action that picks a subset has exponentially many.
 """
 
+_CHANCE_TO_GO_ON: Final = 0.4
+"""Some counterexamples need several changes, or a few steps."""
+
+
+_CHANCE_OF_ONE_VARIABLE: Final = 0.7
+"""A small change is likelier to keep the invariant true."""
+
+
+_CHANCE_OF_WHOLE_VALUE: Final = 0.15
+_CHANCE_OF_NEW_ELEMENT: Final = 0.3
+_CHANCE_OF_NEW_LENGTH: Final = 0.1
+"""These larger changes usually break the invariant, but some counterexamples need one."""
+
+
+_STATES_PER_NODE: Final = 8
+"""For the meter: handling so many states takes as long as one node of a learner."""
+
 
 @dataclass(eq=False)
 class Spliced:
@@ -95,7 +112,7 @@ class Splicer:
             if around:
                 base = chance.choice(around)
                 walks, state = base.walks, base.state
-            elif new and chance.random() < 0.4:  # some counterexamples need several changes, or a few steps
+            elif new and chance.random() < _CHANCE_TO_GO_ON:
                 walks, state = self._pick_neighbour(chance.choice(new))
             else:
                 walks = chance.choice(self._evidence)
@@ -150,7 +167,7 @@ class Splicer:
     def _mix_states(self, state: State, donor: State, places: Sequence[int]) -> State:
         """Change one variable, or copy several from the donor, which keeps the relations between them."""
         chance, values = self._chance, list(state)
-        if chance.random() < 0.7:
+        if chance.random() < _CHANCE_OF_ONE_VARIABLE:
             place = chance.choice(places)
             values[place] = self._mix(state[place], donor[place])
         else:
@@ -163,11 +180,11 @@ class Splicer:
         chance = self._chance
         if isinstance(value, int) and isinstance(donor, int):
             return chance.choice((donor, donor, value + 1, value - 1))
-        if chance.random() < 0.15:
+        if chance.random() < _CHANCE_OF_WHOLE_VALUE:
             return donor
         if isinstance(value, frozenset) and isinstance(donor, frozenset) and (value or donor):
             element = chance.choice(ORDER.sorted(value | donor))
-            if chance.random() < 0.3:
+            if chance.random() < _CHANCE_OF_NEW_ELEMENT:
                 return value | {self._mix(element, chance.choice(ORDER.sorted(value | donor)))}
             return value ^ {element}
         if not isinstance(value, FiniteFunction) or not isinstance(donor, FiniteFunction) or not donor:
@@ -177,7 +194,7 @@ class Splicer:
         if (
             isinstance(value, tuple)
             and isinstance(donor, tuple)
-            and (key not in own or chance.random() < 0.1)
+            and (key not in own or chance.random() < _CHANCE_OF_NEW_LENGTH)
         ):
             return (*value, other[key]) if len(value) != len(donor) else donor
         if key not in own:
@@ -205,7 +222,7 @@ class Splicer:
         for spliced in states:
             following = self._list_successors(spliced, action)
             if following is not None and key not in spliced.breaks:
-                charge(Operation.LEARNER_NODE, 1 + len(following) // 8)
+                charge(Operation.LEARNER_NODE, 1 + len(following) // _STATES_PER_NODE)
                 spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
             if undefined if following is None else spliced.breaks[key]:
                 found.append(spliced)
@@ -216,7 +233,7 @@ class Splicer:
     ) -> list[Spliced]:
         """Those of the states that satisfy the invariant; by default, of the whole pool."""
         states = self._pool if states is None else states
-        charge(Operation.LEARNER_NODE, len(states) // 8)
+        charge(Operation.LEARNER_NODE, len(states) // _STATES_PER_NODE)
         return list(filter(self._test(invariant), states))
 
     def _test(self, formulas: Sequence[Term]) -> Callable[[Spliced], bool]:

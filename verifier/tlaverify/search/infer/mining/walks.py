@@ -40,20 +40,31 @@ There are several instances, and each candidate is evaluated in all their states
 _WALK_STEPS: Final = (20, 40, 80, 120)
 """Short walks find the corner cases of small values, and long ones reach late phases."""
 _BIASES: Final = (1, 2, 3, 7)
+"""Each walk draws one.  A strong bias among the actions reaches states that even odds would miss."""
 _MAX_INITIAL: Final = 200
+"""Each walk takes one initial state, so more would not be used."""
 _ITERATIONS: Final = 20_000
 _ANSWERS: Final = 20
-"""The limits for one evaluation: iterations of generated code, and questions to the slow evaluator."""
+"""The limits for one evaluation: iterations of generated code, and questions to the slow evaluator.
+
+One costly term must not stall all walks.
+"""
 _REACH: Final = 5
 """A quantifier over Nat tries this many numbers.  Nested quantifiers multiply the cost."""
 _SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2, 3, 5)))
-"""For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn."""
+"""For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn.
+
+They differ, so that no lemma equates two sizes by chance.
+"""
 _LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
 _NUMERALS: Final = range(13, 20_000)
 """``_LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
 _ROUNDS: Final = 8
 """A walk takes this many steps for each unit of a numeral, because other actions come in between."""
+
+_MANY_STATES: Final = 4 * _STATES
+"""For walks that only test a few formulas, and so can afford more states."""
 
 
 class Walks:
@@ -86,7 +97,7 @@ class Walks:
         """Other walks in the same instance, with more states."""
         walks = Walks(self.instance, seed=2)
         with suppress(*FAILURES):
-            walks.walk(4 * _STATES)
+            walks.walk(_MANY_STATES)
         return walks
 
     def _walk_from(self, state: State, end: float, depth: int) -> None:
@@ -224,7 +235,7 @@ def walk_larger_instances(problem: Problem) -> Iterator[Walks]:
         for sets, numbers in _LARGER[:-1] if has_families else _LARGER:
             with suppress(*FAILURES):
                 walks = Walks(_resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
-                walks.walk(4 * _STATES, 2 * _SECONDS)
+                walks.walk(_MANY_STATES, 2 * _SECONDS)
                 yield walks
 
 

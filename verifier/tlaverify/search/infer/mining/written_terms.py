@@ -18,6 +18,7 @@ from tlaverify.search.infer.grammar.walk import Domains, walk
 from tlaverify.search.infer.mining.paths import Paths
 
 _MAX_NODES: Final = 9
+"""A larger term would make a lemma unreadable."""
 _MAX_TERMS: Final = 16
 """The number of comparisons grows with the square of the number of terms."""
 

@@ -31,7 +31,10 @@ _MAX_STATES: Final = 2_000
 _MAX_STEPS: Final = 30_000
 _NUMBERS: Final = 3
 _SIZES: Final = (2, 3)
-"""The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets."""
+"""The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets.
+
+They are small, because the test only improves a hint.
+"""
 
 
 def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> None:

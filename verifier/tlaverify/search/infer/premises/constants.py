@@ -1,12 +1,12 @@
 """Decide what a proof may assume about the constants, beyond the module's ASSUMEs (ADR 067).
 
-Every search gets its assumptions from here.  Each is true in the TLC model, and has a ``Strength``.
+Every search gets its assumptions from here.  Each is true in the TLC model.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from enum import IntEnum, auto
+from enum import Enum, auto
 from itertools import pairwise, permutations
 from typing import Final
 
@@ -25,11 +25,9 @@ from tlaverify.search.infer.premises.model_assumptions import (
 from tlaverify.search.infer.problem.problem import Problem
 
 
-class Strength(IntEnum):
-    """How much an assumption keeps of the model."""
+class Strength(Enum):
+    """How much an assumption keeps of the model, beyond the types that every search has."""
 
-    TYPE = auto()
-    r"""``N \in Nat`` or ``None \notin Node``.  Every search has these."""
     CHOICE = auto()
     """``Mode = "fast"`` or ``Node # {}``.  It bounds no size, so an answer may rest on it."""
     ORDER = auto()
@@ -81,9 +79,7 @@ class ModelConstants:
 
     def propose(self, strength: Strength) -> tuple[Term, ...]:
         """What to assume beyond the types: the choices, and the order or the values of the numbers."""
-        formulas: list[Term] = []
-        if strength >= Strength.CHOICE:
-            formulas += self._fix_values()
+        formulas = list(self._fix_values())
         numbers = self._select_sizes()
         if strength is Strength.ORDER:
             for lower, upper in pairwise(sorted(numbers, key=numbers.__getitem__)):

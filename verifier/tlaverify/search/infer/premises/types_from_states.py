@@ -51,7 +51,7 @@ _MAX_STEPS: Final = 5_000
 _MAX_ANSWERS: Final = 20
 """The limits for evaluating one constant set.  A larger one, such as all messages, is of no use as a name."""
 _KINDS: Final = 4
-"""The largest set of values that is written as an enumeration."""
+"""The largest enumeration of numbers, and the longest tuple.  More suggest a counter or a sequence."""
 
 _POSITIVE: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 
@@ -229,7 +229,9 @@ def _list_constant_terms(system: TransitionSystem) -> Iterator[Term]:
             yield ref(definition.symbol)
     for definition in own:
         for term in subterms(definition.body):
-            for bound in term.bounds if isinstance(term, Bind) else ():
+            if not isinstance(term, Bind):
+                continue
+            for bound in term.bounds:
                 domain = bound.domain
                 if domain is None or any(s.kind is Kind.BOUND for s in domain.free):
                     continue
@@ -263,14 +265,14 @@ def _classify(value: Value) -> str:
 
 
 def _type_numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
-    for name, values in sets.known if sets.of_constant else ():
-        is_declared = isinstance(name, Apply) and name.op.kind is Kind.CONSTANT
-        if is_declared and all(number in values[i] for i, number in seen):
-            return [name]  # the model numbers its nodes
+    if sets.of_constant:
+        for name, values in sets.known:
+            is_declared = isinstance(name, Apply) and name.op.kind is Kind.CONSTANT
+            if is_declared and all(number in values[i] for i, number in seen):
+                return [name]  # the model numbers its nodes
     places = sorted({i for i, _ in seen})
-    known = (
-        sets.find_equal((i, frozenset(v for j, v in seen if j == i)) for i in places) if sets.whole else None
-    )
+    by_instance = ((place, frozenset(number for i, number in seen if i == place)) for place in places)
+    known = sets.find_equal(by_instance) if sets.whole else None
     if known is not None:
         return [known]
     found = [frozenset(v for j, v in seen if j == i) for i in places]

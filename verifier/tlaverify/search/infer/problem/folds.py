@@ -247,7 +247,9 @@ def _find_summand(step: Term) -> Term | None:
     if is_builtin(step, "IF") and VALUE not in step.args[0].free:
         yes, no = map(_find_summand, step.args[1:])
         return None if yes is None or no is None else builtin("IF", step.args[0], yes, no)
-    for total, more in (step.args, step.args[::-1]) if is_builtin(step, "+") else ():
+    if not is_builtin(step, "+"):
+        return None
+    for total, more in (step.args, step.args[::-1]):
         if VALUE not in more.free and (summand := _find_summand(total)) is not None:
             return more if summand == Num(0) else builtin("+", summand, more)
     return None

@@ -20,11 +20,12 @@ def list_frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
     changed = _find_changed_variables(system)
     if changed is None:
         return ()
-    return tuple(
-        fact
-        for fact in all_conjuncts(system.init, system.definitions)
-        if (own := variables_in(fact, system.definitions)) and not changed & set(own) and not _is_type(fact)
-    )
+    frozen = []
+    for fact in all_conjuncts(system.init, system.definitions):
+        variables = variables_in(fact, system.definitions)
+        if variables and changed.isdisjoint(variables) and not _is_type(fact):
+            frozen.append(fact)
+    return tuple(frozen)
 
 
 def _is_type(fact: Term) -> bool:

@@ -46,9 +46,9 @@ class TypeStructure:
     def rename_apart(self, term: Term, bounds: tuple[Bound, ...]) -> tuple[Term, tuple[Bound, ...]]:
         """Rename the term's parameters apart. Returns (term, new parameters)."""
         new = {b.symbol: self.make_variable(b.domain) for b in bounds if b.domain is not None}
-        return substitute(term, {s: v for s, (v, _) in new.items()}), tuple(
-            b for _, own in new.values() for b in own
-        )
+        renaming = {old: variable for old, (variable, _) in new.items()}
+        parameters = tuple(bound for _, own in new.values() for bound in own)
+        return substitute(term, renaming), parameters
 
     def unfold(self, type_: Term) -> Term:
         r"""Unfold the name of a type if its definition shows more structure.

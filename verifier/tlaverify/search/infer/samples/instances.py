@@ -43,6 +43,7 @@ _TEST_STATES: Final = 1200
 A false lemma that they miss only costs another round.
 """
 _MAX_MODEL_NUMBERS: Final = 10
+"""Each number from the user's model multiplies the ground instances of the atoms."""
 _POOR_SAMPLE: Final = 20
 """If the user's model has this many times the states of each small instance, it is searched first.
 

@@ -21,6 +21,7 @@ from tlaverify.search.infer.samples.columns import UNDEFINED, Columns, append_co
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
 _MAX_SUCCESSORS: Final = 300
+"""An action that picks a subset has exponentially many successors."""
 _SOME: Final = 50
 _FEW: Final = 4
 """The numbers of states in which a predicate is tried first.  Most false predicates fail at once."""
@@ -193,10 +194,11 @@ class Sample:
             return self._found.compute(atom)
         except UNDEFINED:
             test = self.instance.predicate(atom.term, atom.parameters)
-            return [
-                sum(1 << n for n, state in enumerate(self.states) if _holds(test, state, elements))
-                for elements in product(*(self.list_elements(s) for s in atom.sorts))
-            ]
+            columns = []
+            for elements in product(*map(self.list_elements, atom.sorts)):
+                true_in = (n for n, state in enumerate(self.states) if _holds(test, state, elements))
+                columns.append(sum(1 << n for n in true_in))
+            return columns
 
     def knows(self, atom: Atom) -> bool:
         """Whether the atom has been evaluated."""

@@ -46,7 +46,10 @@ from tlaverify.search.invariance.stages.without_search import (
 
 _UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
-"""The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
+"""The sizes of sets, and the number of states, for a last exploration without bounds on numbers.
+
+Only open goals reach it, so it may take a few seconds.
+"""
 
 
 @dataclass(frozen=True, slots=True)

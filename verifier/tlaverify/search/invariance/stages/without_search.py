@@ -94,18 +94,20 @@ def _derive_from_parts(run: InferenceRun) -> InvariantProof | None:
     if whole := model.find(problem.searched):
         return _derive(run, [whole.name])
     parts = [model.find(part) for part in all_conjuncts(problem.searched, problem.system.definitions)]
-    return _derive(run, [part.name for part in parts if part]) if parts and all(parts) else None
+    if not parts or None in parts:
+        return None
+    return _derive(run, [part.name for part in parts if part])
 
 
 def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
     """Use the conjuncts about the goal's variables, and only one of them if that suffices."""
     definitions = run.problem.system.definitions
     own = set(variables_in(run.problem.searched, definitions))
-    read = {
-        name: common
-        for name, row in run.shared.proved.rows.items()
-        if not row.consecution.is_consequence and (common := own & {*variables_in(row.formula, definitions)})
-    }
+    read = {}
+    for name, row in run.shared.proved.rows.items():
+        common = own.intersection(variables_in(row.formula, definitions))
+        if common and not row.consecution.is_consequence:
+            read[name] = common
     if len(read) == run.implied_by or own != set().union(*read.values()):
         return None
     run.implied_by = len(read)

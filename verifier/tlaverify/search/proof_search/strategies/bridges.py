@@ -25,7 +25,7 @@ from tlaverify.search.proof_search.strategies.liveness import (
 )
 
 _MAX_THEOREMS: Final = 4
-"""Maximum number of theorems to chain. The latest theorems are preferred."""
+"""Maximum number of theorems to chain. The latest theorems are preferred.  Each pair costs a query."""
 
 
 def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:

@@ -25,7 +25,7 @@ def split_into_actions(problem: Subgoal) -> Iterator[StepsProof]:
     given = (
         *list_assumed_terms(obligation),
         *(h.statement for h in obligation.hidden if h.name.startswith("<")),
-        *(e for e in sequent.context),
+        *sequent.context,
     )
     change = next((t for t in given if isinstance(t, Term) and is_builtin(t, "[]_")), None)
     if change is None:

@@ -77,13 +77,15 @@ def state_concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
         for t in subterms(fact)
         if is_builtin(t, "\\o") and not t.free
     )
-    steps = [
-        builtin("=", e, builtin("APPLY", s, builtin("+", builtin("Len", s.args[0]), e.args[1])))
-        for e in dict.fromkeys(subterms(obligation.goal))
-        if is_builtin(e, "APPLY") and not e.free
-        for s in joined
-        if s.args[1] == e.args[0]
-    ]
+    steps = []
+    for element in dict.fromkeys(subterms(obligation.goal)):
+        if not is_builtin(element, "APPLY") or element.free:
+            continue
+        for whole in joined:
+            front, back = whole.args
+            if back == element.args[0]:
+                index = builtin("+", builtin("Len", front), element.args[1])
+                steps.append(builtin("=", element, builtin("APPLY", whole, index)))
     if steps:
         yield add_qed(*(problem.write_step(n, t) for n, t in enumerate(steps, 1)))
 

@@ -37,7 +37,10 @@ from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.shapes import Definitions
 
 _MAX_PARTS: Final = 4
-"""The largest number of finite sets, and of elements, that supersets are built from."""
+"""The largest number of finite sets, and of elements, that supersets are built from.
+
+Each pair costs a query.
+"""
 
 
 def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:

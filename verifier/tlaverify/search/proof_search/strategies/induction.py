@@ -124,16 +124,10 @@ def _list_claims(problem: Subgoal) -> Iterator[_Claim]:
                     bound.symbol, unfold_head(bound.domain, definitions), build_implication(premises, body)
                 )
     given = list_assumed_terms(problem.obligation)
-    if (
-        isinstance(goal, Apply)
-        and goal.args
-        and goal.op not in problem.theorem.context.definitions
-        and (
-            goal.op.kind is Kind.DEFINED
-            and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
-        )
-    ):
-        return  # this goal is the step of an induction, and the proof defines this predicate for it
+    if isinstance(goal, Apply) and goal.args and goal.op.kind is Kind.DEFINED:
+        is_local = goal.op not in problem.theorem.context.definitions
+        if is_local and any(isinstance(fact, Apply) and fact.op == goal.op for fact in problem.known):
+            return  # this goal is the step of an induction, and the proof defines this predicate for it
     intervals = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[1], "..")]
     no_intervals = [t for t in given if t not in intervals]
     for fact in (*reversed(intervals), *no_intervals):  # the last index moves first

@@ -25,7 +25,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.levels import level_of
-from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
@@ -47,7 +47,10 @@ from tlaverify.search.proof_search.strategies.strengthen import (
 
 _FAILED_LEAF: Final = OpenLeaf(tried=True)
 _STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
-"""Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas."""
+"""Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas.
+
+They are cumulative, and leave a quarter for the proof itself.
+"""
 
 _LONG_INVARIANT_CHARS: Final = 50
 """An invariant of at least this many characters gets a local definition.
@@ -279,12 +282,13 @@ def name_invariant(
     whole = conjunction(tuple(predicates))
     name = problem.pick_name("Inv")
     head = f"DEFINE {name} == "
-    if len(predicates) < 2 or len(show(whole, 1000, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS:
+    if (
+        len(predicates) < 2
+        or len(show(whole, ONE_LINE, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS
+    ):
         return list(steps)
-    body = "\n".join(
-        " " * (len(head) if n else 0) + "/\\ " + show(p, 80, len(head) + 3, names=problem.obligation.names)
-        for n, p in enumerate(predicates)
-    )
+    items = ("/\\ " + show(p, 80, len(head) + 3, names=problem.obligation.names) for p in predicates)
+    body = ("\n" + " " * len(head)).join(items)
     own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
     names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}

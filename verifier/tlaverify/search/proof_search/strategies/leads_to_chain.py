@@ -37,7 +37,10 @@ _MAX_CHAIN_LENGTH: Final = 4
 _BUDGET_SHARE: Final = 0.2
 """Share of the budget for finding a chain.  The proofs of its links need the rest."""
 _MAX_PREDICATES: Final = 10
-"""The largest number of predicates that are tried: first values that actions assign, then negated guards."""
+"""The largest number of predicates that are tried: first values that actions assign, then negated guards.
+
+Each may be tried at each link.
+"""
 
 
 def prove_by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:

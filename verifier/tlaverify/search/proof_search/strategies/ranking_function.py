@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import partial
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.kernel.rewrite import conjuncts
@@ -114,23 +115,17 @@ def _write_proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFuncti
     nearer = disjunction((conjunction((goal.before, state_below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
-    return add_qed(
-        *number_steps(
-            [
-                problem.write_step(
-                    "", build_implication(goal.claim.assumed, builtin("[]", conjunction(known)))
-                ),
-                problem.define(rank.name, ranking.value),
-                problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
-                DraftStep("", f"HIDE DEF {claim.name}"),
-                problem.write_step("", build_implication((*known, goal.before, *goal.not_yet), within)),
-                problem.write_step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
-                problem.write_step("", following, add_qed(problem.write_step(1, leads(more, nearer)))),
-                problem.write_step(
-                    "", quantify_over_numbers(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))
-                ),
-                problem.write_step("", builtin("\\in", top, builtin("Nat"))),
-                problem.write_step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
-            ]
-        )
-    )
+    step = partial(problem.write_step, "")
+    steps = [
+        step(build_implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+        problem.define(rank.name, ranking.value),
+        problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
+        DraftStep("", f"HIDE DEF {claim.name}"),
+        step(build_implication((*known, goal.before, *goal.not_yet), within)),
+        step(holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+        step(following, add_qed(problem.write_step(1, leads(more, nearer)))),
+        step(quantify_over_numbers(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
+        step(builtin("\\in", top, builtin("Nat"))),
+        step(holds(top), ByProof((f"{at}5", f"{at}6"))),
+    ]
+    return add_qed(*number_steps(steps))

@@ -24,6 +24,7 @@ _MAX_ACTIONS: Final = 8
 Each costs a query for each action of the implementation.
 """
 _QUICK_SHARE: Final = 0.001
+"""The first pass tries every action of High, and the right one usually follows at once."""
 _THOROUGH_SHARE: Final = 0.02
 """Share of the budget for trying one action of High in the thorough pass.  All but one of them are wrong."""
 

@@ -52,7 +52,8 @@ def select_inductive_predicates(
     covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
     new = (p for p in list_predicates_in_scope(problem) if p not in covered)
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
-    left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
+    further = [*own[-_MAX_PREDICATES:], *(predicate for predicate in more if predicate not in own)]
+    left = [*goals, *further] if further else []
 
     def find_failing(kept: list[Term]) -> set[Term]:
         after = {p: builtin("'", p) for p in kept}

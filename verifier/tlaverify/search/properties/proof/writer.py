@@ -31,6 +31,7 @@ from tlaverify.search.properties.parts import list_elements
 from tlaverify.search.properties.proof.abbreviations import Abbreviations
 
 _WIDTH: Final = 80
+"""This leaves room for the label and the indentation of a nested step."""
 _TIGHT: Final = ("[]", "<>", "~", "=", "\\in", "<", "<=", "[]_", "<<>>_", "WF_", "SF_", "ENABLED")
 """Operators that bind more tightly than a conjunction."""
 

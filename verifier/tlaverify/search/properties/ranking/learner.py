@@ -37,9 +37,12 @@ from tlaverify.search.properties.ranking.rules import (
 from tlaverify.search.properties.vocabulary import ELEMENT, RankingVocabulary
 
 _MAX_COMPONENTS: Final = 60
-"""The length of a ranking before its unneeded components are dropped."""
+"""The length of a ranking before its unneeded components are dropped.
+
+A longer one only enumerates the states of the small instances.
+"""
 _MAX_CASES: Final = 24
-"""The number of predicates that are tried as the case of a measure."""
+"""The number of predicates that are tried as the case of a measure.  Each is combined with each measure."""
 
 
 _T = TypeVar("_T")
@@ -159,13 +162,15 @@ class RankingLearner:
 
     def _choose(self, helpful: Sequence[Helpful], left: int) -> Component | None:
         """The first candidate that applies. Those that need no finite set come first."""
+        plain = [action for action in helpful if not needs_finite_bounds(action)]
+        finite = filter(needs_finite_bounds, helpful)
         candidates = chain(
-            (h for h in helpful if not needs_finite_bounds(h)),
+            plain,
             self._list_measures(left, quantified=False),
-            (c for h in helpful if not needs_finite_bounds(h) for c in self._add_cases(h)),
+            (case for action in plain for case in self._add_cases(action)),
             self._list_monotone(quantified=False),
             self._list_measures_with_cases(left, quantified=False),
-            (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._add_cases(h))),
+            (case for action in finite for case in (action, *self._add_cases(action))),
             self._list_measures(left, quantified=True),
             self._list_monotone(quantified=True),
             self._list_shrinking(),
@@ -278,15 +283,15 @@ class RankingLearner:
                 atoms += (
                     a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
                 )
-                found = {
-                    steps & table.compute_truth(t).true: t
-                    for a in reversed(atoms)
-                    for t in (a, negation(a))
-                    if not steps & table.compute_truth(prime(t)).true & ~table.compute_truth(t).true
-                }
-                cases[bounds] = [t for bits, t in reversed(found.items()) if bits not in (0, steps)][
-                    :_MAX_CASES
-                ]
+                found = {}
+                for atom in reversed(atoms):
+                    for literal in (atom, negation(atom)):
+                        before = table.compute_truth(literal).true
+                        becomes_true = table.compute_truth(prime(literal)).true & ~before
+                        if not steps & becomes_true:
+                            found[steps & before] = literal
+                dividing = [literal for bits, literal in reversed(found.items()) if bits not in (0, steps)]
+                cases[bounds] = dividing[:_MAX_CASES]
             return cases[bounds]
 
         for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
