@@ -67,8 +67,9 @@ def eliminate_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     if not is_builtin_of(body, ("=>", "~")):
         return formula
     given = list(conjuncts(body.args[0]))
-    conclusion = body.args[1]
-    shown = list(conclusion.args) if is_builtin(conclusion, "\\/") else [conclusion]
+    shown = list(body.args[1:])  # a negation has no conclusion
+    if shown and is_builtin(conclusion := shown[0], "\\/"):
+        shown = list(conclusion.args)
     bounds = list(variables)
     for bound in variables:
         if not is_builtin_of(bound.domain, ("Nat", "Int")):

@@ -137,8 +137,8 @@ class ActionGrounder:
         symbols = [b.symbol for b in term.bounds]
         rows: list[tuple[Lit, Values]] = []
         for row in product(*domains):
-            guards = [guard for guard, _ in row]
-            elements = [element for _, element in row]
+            guards = [guard for _, guard in row]
+            elements = [element for element, _ in row]
             rows.append((self._circuit.and_(guards), dict(zip(symbols, elements, strict=True))))
         return rows
 
