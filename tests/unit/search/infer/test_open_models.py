@@ -135,6 +135,13 @@ def test_an_open_check_is_a_place_to_continue(capsys: Capture) -> None:
     assert "Arrive is not known to preserve it" in printed
     assert "a lemma must exclude: " in printed
     assert "OMITTED" in Path("CreditsProof_Inv.tla").read_text(encoding="utf-8")
+    parts = "sender[s].credit + wire[s].data + wire[s].grant + receiver[s].held + receiver[s].owed"
+    lemma = rf"\A s \in Stream : {parts} = receiver[s].window"
+    table = ["inductive", "CreditsProof_Inv.tla", "--invariant", "IndInv", "-j", "1"]
+    assert run(table) == 10
+    assert run([*table, "--lemma", lemma]) == 0
+    capsys.readouterr()
+    assert infer(capsys, "CreditsProof_Inv", "--config", "Credits.cfg", "--hint", lemma)[0] == 0
 
 
 @pytest.mark.drill
@@ -142,10 +149,23 @@ def test_prove_uses_the_same_sources_without_a_configuration() -> None:
     Path("Spool.cfg").unlink()
     edit("Spool", "EXTENDS Integers", "EXTENDS TLAPS, Integers")
     edit("Spool", "t) <= Quota\n", "t) <= Quota\nTHEOREM Fair == Spec => []Inv\n")
-    assert run(["prove", "Spool!Fair", "--depth", "1", "--jobs", "1", "--write"]) == 0
+    assert run(["prove", "Spool!Fair", "--budget", "0.5", "--jobs", "1", "--write"]) == 0
     assert run(["check", "Spool.tla", "--jobs", "1"]) == 0
 
 
 @pytest.mark.drill
 def test_a_costly_model_is_searched_in_a_smaller_instance() -> None:
     assert run(["infer", "Rebalance.tla", "--property", "Inv", "--jobs", "1"]) == 0
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize(
+    ("old", "new", "code"),
+    [
+        (r"Blockers(S) \subseteq S", r"S \cup Blockers(S) = S", 0),
+        (r'Closure({owner[r]} \ {"none"})', "{owner[r]}", 10),
+    ],
+)
+def test_the_twins_of_an_explored_model(capsys: Capture, old: str, new: str, code: int) -> None:
+    edit("Deadlocks", old, new)
+    assert infer(capsys, "Deadlocks", "--budget", "0.01")[0] == code

@@ -163,3 +163,15 @@ def test_a_trace_that_a_liveness_premise_rules_out_refutes_nothing(loaded: str, 
         f"---- MODULE Stays ----\nEXTENDS Integers, TLAPS\nVARIABLE x\n{theorem}\n====\n", "utf-8"
     )
     assert verify(loaded, path, "prove", "Stays.tla", "--budget", "0.03").returncode == 11
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("later", "code"), [("N = 100", 11), ("N < 100", 10)])
+def test_a_trace_must_satisfy_the_later_assumptions(
+    loaded: str, tmp_path: Path, later: str, code: int
+) -> None:
+    head = "---- MODULE Late ----\nEXTENDS Integers, TLAPS\nCONSTANT N\nASSUME N \\in Nat\nVARIABLE x"
+    theorem = r"THEOREM T == x = 9 /\ [][x' = N]_x => [][x' >= x]_x"
+    path = tmp_path / "Late.tla"
+    path.write_text(f"{head}\n{theorem}\nASSUME {later}\n====\n", "utf-8")
+    assert verify(loaded, path, "prove", "Late.tla", "--budget", "0.03").returncode == code
