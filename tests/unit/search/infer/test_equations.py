@@ -10,8 +10,6 @@ from named_problems import read_problem
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
-from tlaverify.models.systems.read import read_system
-from tlaverify.search.infer.grammar.elements import propose_elements
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 
@@ -89,24 +87,3 @@ def test_the_short_difference_of_two_long_equations_is_an_atom(tmp_path: Path) -
     problem = read_problem(load_module(tmp_path / "Credits.tla").main, "NoGain")
     atoms = Synthesis(problem, STRATEGIES["general"]).state.grammar.table.atoms
     assert "read + wire + held = sent" in {show(a.term) for a in atoms}
-
-
-CLOCKS = r"""---- MODULE Clocks ----
-EXTENDS Naturals
-CONSTANT Node
-VARIABLES known, sent
-Max(a, b) == IF a > b THEN a ELSE b
-Init == known = [n \in Node |-> [m \in Node |-> 0]] /\ sent = {}
-Send(n) == sent' = sent \cup {known[n]} /\ known' = known
-Merge(n, v) == known' = [known EXCEPT ![n] = [m \in Node |-> Max(@[m], v[m])]] /\ sent' = sent
-Next == \E n \in Node : Send(n) \/ \E v \in sent : Merge(n, v)
-Spec == Init /\ [][Next]_<<known, sent>>
-====
-"""
-
-
-def test_what_terms_compare_with_elements_of_sets_in_the_state(tmp_path: Path) -> None:
-    (tmp_path / "Clocks.tla").write_text(CLOCKS, encoding="utf-8")
-    system = read_system(load_module(tmp_path / "Clocks.tla").main, "Spec")
-    found = {show(f.term): len(f.parameters) for f in propose_elements(system, [system.next])}
-    assert found[r"\E v \in sent : v[m] < known[n][m]"] == 2

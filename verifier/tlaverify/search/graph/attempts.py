@@ -11,7 +11,7 @@ from typing import Final
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
-from tlaverify.search.graph.facts.helpers import Helpers, is_large
+from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.facts.library_facts import list_triggered_facts
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
@@ -75,12 +75,6 @@ def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
     return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
 
 
-def _assume_next_state(cell: OpenCell) -> Iterator[CellPlan]:
-    """A step goal is no part of the invariant, so it may assume its lemmas in both states."""
-    if cell.builder.is_step_goal(cell.key):
-        yield replace(cell.plan, primed=cell.plan.premises)
-
-
 def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
     """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
     facts, system = cell.plan.facts, cell.builder.problem.system
@@ -101,14 +95,6 @@ def _bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
     """Theorems about quorums yield new members without end, unless the encoding has a horizon."""
     if cell.plan.quorums and cell.is_cut_short:
         yield replace(cell.plan, effort=_HORIZONS)
-
-
-def _hide_helpers(cell: OpenCell) -> Iterator[CellPlan]:
-    """Fewer definitions help a solver that has run out of resources."""
-    if cell.is_cut_short and not cell.quorum_facts:
-        yield replace(cell.plan, helpers=Helpers.SETS_HIDDEN)
-        yield replace(cell.plan, helpers=Helpers.HIDDEN)
-    yield replace(cell.plan, helpers=Helpers.EQUATIONS)  # the plan may have begun with hidden sets
 
 
 def _cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
@@ -137,32 +123,10 @@ def _run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:
     yield replace(cell.plan, effort=MOST_PASSES)
 
 
-def _cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
-    if not cell.quorum_facts:
-        yield from (replace(cell.plan, facts=facts) for facts in cell.builder.sizes.list_others())
-
-
-def _cite_one_quorum_fact(cell: OpenCell) -> Iterator[CellPlan]:
-    """One theorem at a time, then none, and then the definitions.  A needless theorem can mislead."""
-    if not cell.quorum_facts:
-        return
-    for index in range(cell.quorum_facts + 1):
-        yield replace(cell.plan, quorum_fact=index, effort=MOST_PASSES)
-    yield replace(cell.plan, quorums=False, effort=MOST_PASSES)
-
-
-def _expand_helpers(cell: OpenCell) -> Iterator[CellPlan]:
-    yield replace(cell.plan, helpers=Helpers.EXPANDED)
-
-
-def _hide_operators(cell: OpenCell) -> Iterator[CellPlan]:
-    yield replace(cell.plan, opaque=True)
-
-
 def _run_all_passes(cell: OpenCell) -> Iterator[CellPlan]:
     """The last attempt hides nothing, so that its counterexample is one to the whole invariant."""
     yield replace(cell.plan, effort=ALL_PASSES)
-    yield replace(cell.with_all_premises(), helpers=Helpers.EXPANDED, effort=ALL_PASSES)
+    yield replace(cell.with_all_premises(), expanded=True, effort=ALL_PASSES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,19 +143,13 @@ class Rung:
 
 
 LADDER: Final = (
-    Rung("next-state", Depth.GLANCE, _assume_next_state),
     Rung("operator-facts", Depth.GLANCE, _toggle_operator_facts),
     Rung("untyped", Depth.BRIEF, _encode_without_types),
     Rung("horizons", Depth.BRIEF, _bound_instances),
-    Rung("hidden-helpers", Depth.BRIEF, _hide_helpers, for_columns=True),
     Rung("triggered-facts", Depth.BRIEF, _cite_triggered_facts),
     Rung("longer", Depth.PATIENT, _wait_longer),
     Rung("all-premises", Depth.PATIENT, _assume_all_conjuncts),
-    Rung("expanded-helpers", Depth.THOROUGH, _expand_helpers),
     Rung("most-passes", Depth.THOROUGH, _run_most_passes),
-    Rung("other-facts", Depth.THOROUGH, _cite_other_facts),
-    Rung("one-quorum-fact", Depth.THOROUGH, _cite_one_quorum_fact),
-    Rung("hidden-operators", Depth.THOROUGH, _hide_operators),
     Rung("all-passes", Depth.FULL, _run_all_passes),
 )
 """``python -m bench ablate`` measures the rungs by their names."""

@@ -13,7 +13,6 @@ from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, Ste
 from tlaverify.check.proofs.rename import renamed_proof
 from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import Effort
-from tlaverify.search.graph.facts.helpers import Helpers
 
 AND: Final = " /\\ "
 INIT: Final = 0
@@ -36,10 +35,8 @@ class CellPlan:
     implied      whether these imply the conjunct, so that it needs no action.
     assumptions  those from the TLC model that it cites.  It always cites the user's own.
     facts        the theorems about finite sets and sums that it cites.
-    helpers      how it treats helper definitions.
-    opaque       whether it expands no constant operator.  A fold of unchanged values is then unchanged.
+    expanded     whether it expands the large helpers, instead of citing their equations.
     quorums      whether it cites the theorems about quorums, instead of expanding their definitions.
-    quorum_fact  the index of the only such theorem that it cites; None for all of them.
     draft        a proof that replaces the citations.
     effort       None if the plan is only a suggestion, which the prover completes.
     """
@@ -49,10 +46,8 @@ class CellPlan:
     implied: bool = False
     assumptions: frozenset[Term] = frozenset()
     facts: tuple[str, ...] = ()
-    helpers: Helpers = Helpers.EQUATIONS
-    opaque: bool = False
+    expanded: bool = False
     quorums: bool = False
-    quorum_fact: int | None = None
     draft: Draft | None = None
     effort: Effort | None = None
 

@@ -22,7 +22,6 @@ from tlaverify.search.engine.turns import note_progress
 from tlaverify.search.graph.attempts import MOST_PASSES, Depth, OpenCell, choose_first_effort, climb_ladder
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import NEXT, CellFailure, CellKey, CellPlan, CellProof
-from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.graph.minimise import find_needed_assumptions
 from tlaverify.search.graph.open_steps import prove_open_steps
 from tlaverify.search.graph.operator_theorems import OperatorTheorems
@@ -46,7 +45,6 @@ class CellProver:
     successes  the plans that have proved each cell.  One serves every graph that has its premises.
     failures   the attempts that need not be repeated.
     blame      how often each cell has ended a proof.  The same few actions fail for most conjuncts.
-    helpers    the treatment with which new cells begin.
     has_slow_rows  whether a whole row has been slow to fail.
     """
 
@@ -54,7 +52,6 @@ class CellProver:
     successes: dict[CellKey, list[CellPlan]] = field(default_factory=dict)
     failures: dict[tuple[CellProof, Effort | None], CellFailure] = field(default_factory=dict)
     blame: Counter[CellKey] = field(default_factory=Counter)
-    helpers: Helpers = Helpers.EQUATIONS
     has_slow_rows: bool = False
     _facts: dict[ModuleUnit, bool] = field(default_factory=dict)
 
@@ -269,10 +266,9 @@ class _Rounds:
             return plan
         assumptions = plan.assumptions | self._list_free_assumptions(key)
         effort = choose_first_effort(self._builder, key)
-        helpers = self._prover.helpers if self._depth > Depth.GLANCE else plan.helpers
         # Few actions need the types of the next state, which are a large part of the query.
         primed = plan.primed if plan.implied or self._builder.is_step_goal(key) else ()
-        return replace(plan, primed=primed, assumptions=assumptions, helpers=helpers, effort=effort)
+        return replace(plan, primed=primed, assumptions=assumptions, effort=effort)
 
     def _list_free_assumptions(self, key: CellKey) -> set[Term]:
         """Those that the proof has anyway.  ``Mode = "fast"`` stays in its row, which others may avoid."""
@@ -374,5 +370,3 @@ class _Rounds:
             note_progress()
         if plan.draft is None:  # a draft may cite what only this graph's module has
             prover.successes.setdefault(key, []).append(plan)
-        if plan.helpers is Helpers.SETS_HIDDEN:
-            prover.helpers = plan.helpers

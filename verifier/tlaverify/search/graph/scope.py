@@ -37,12 +37,7 @@ from tlaverify.search.graph.assumption_units import (
 )
 from tlaverify.search.graph.cells import CellPlan, deduplicate
 from tlaverify.search.graph.facts.finite_sets import write_corollaries
-from tlaverify.search.graph.facts.helpers import (
-    Helpers,
-    find_large_helpers,
-    list_unexpanded,
-    state_defining_equation,
-)
+from tlaverify.search.graph.facts.helpers import find_large_helpers, state_defining_equation
 from tlaverify.search.graph.facts.operators import OPERATORS
 from tlaverify.search.graph.facts.selections import SELECT_SEQ, write_selection_units
 from tlaverify.search.graph.graph import ProofGraph
@@ -102,23 +97,15 @@ class ProofScope:
             for family in families
             for pair in self._graph.families[family].items()
         ]
-        if plan.quorum_fact is not None:
-            facts = facts[plan.quorum_fact : plan.quorum_fact + 1]
         facts += self.list_assumed(plan.assumptions)
         facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
         facts += self._pragmas
 
         hidden = set(self.list_definitions(families))
-        if plan.opaque:
-            hidden.update(
-                self.name_symbols(
-                    s for s in self._system.definitions if s.arity and s.level is Level.CONSTANT
-                )
-            )
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
-        if plan.helpers in (Helpers.EQUATIONS, Helpers.SETS_HIDDEN):
+        if not plan.expanded:
             facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
-        symbols = self.name_symbols(_list_unexpanded(self._system, self.large_helpers, plan.helpers))
+        symbols = () if plan.expanded else self.name_symbols(self.large_helpers)
         proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
         return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
 
@@ -310,9 +297,6 @@ class ProofScope:
         """The formula in one line, in parentheses unless it applies a definition."""
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return self.print_line(formula) if named else f"({self.print_line(formula)})"
-
-
-_list_unexpanded: Final = lru_cache(16)(list_unexpanded)
 
 
 @lru_cache(512)  # each trial proof asks for the same actions and conjuncts

@@ -11,7 +11,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Num, Term, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import INIT, CellKey
-from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS, OTHER_FACTS
+from tlaverify.search.graph.facts.finite_sets import FIRST_FACTS
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.infer.problem.counting import counts_state, list_counted_sets
 from tlaverify.search.infer.problem.folds import FoldCall
@@ -52,10 +52,6 @@ class SizeFacts:
         if names & self._with_operators:
             facts.append(OPERATORS)
         return tuple(facts)
-
-    def list_others(self) -> tuple[tuple[str, ...], ...]:
-        """The groups of facts that a failed cell tries in turn."""
-        return OTHER_FACTS if self.matter else ()
 
 
 def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:

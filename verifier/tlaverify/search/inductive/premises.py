@@ -23,8 +23,6 @@ from tlaverify.search.infer.problem.counting import eliminate_counting
 
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
-_FIRST_COLUMNS: Final = 2
-"""Init and one action go first, and show which helpers the others should leave unexpanded."""
 
 
 class PremiseSearch:
@@ -106,8 +104,7 @@ class PremiseSearch:
             self._all, assumptions=frozenset(self._builder.scope.optional), quorums=bool(self._graph.families)
         )
         keys = [CellKey(WHOLE, column) for column in self._columns if column not in skipped]
-        for batch in (keys[:_FIRST_COLUMNS], keys[_FIRST_COLUMNS:]):
-            self._try_plans(Depth.BRIEF, dict.fromkeys(batch, plan))
+        self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
 
     def _do_conjuncts_mislead(self) -> bool:
         """Whether an action preserves the types quickly only if the other conjuncts are not assumed.

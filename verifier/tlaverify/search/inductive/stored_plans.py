@@ -10,7 +10,6 @@ from pathlib import Path
 
 from tlaverify.search.engine.effort import Effort
 from tlaverify.search.graph.cells import NEXT, WHOLE, CellKey, CellPlan
-from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.inductive.table import list_columns
 from tlaverify.search.infer.problem.problem import Problem
@@ -28,10 +27,8 @@ def load_plans(cache: ModuleCache, specification: Path, problem: Problem) -> dic
                 premises=tuple(map(str, entry["premises"])),
                 assumptions=frozenset(problem.from_model[index] for index in entry["assumptions"]),
                 facts=tuple(map(str, entry["facts"])),
-                helpers=Helpers[entry["helpers"]],
-                opaque=bool(entry["opaque"]),
+                expanded=bool(entry["expanded"]),
                 quorums=bool(entry["quorums"]),
-                quorum_fact=entry["quorum_fact"] and int(entry["quorum_fact"]),
                 effort=entry["effort"] and _read_effort(*entry["effort"]),
             )
     return found
@@ -54,10 +51,8 @@ def save_plans(cache: ModuleCache, specification: Path, problem: Problem, graph:
             "premises": plan.premises,
             "assumptions": sorted(map(problem.from_model.index, plan.assumptions)),
             "facts": plan.facts,
-            "helpers": plan.helpers.name,
-            "opaque": plan.opaque,
+            "expanded": plan.expanded,
             "quorums": plan.quorums,
-            "quorum_fact": plan.quorum_fact,
             "effort": plan.effort and (plan.effort.portfolio, plan.effort.factor, plan.effort.encodings),
         }
         lines.append(json.dumps(entry))

@@ -40,7 +40,7 @@ def find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term]) 
         graph.propose(conjunct, Role.TYPES)
     builder = CellBuilder(problem, graph, model.prover.trials.path.stem, model.prover.operators)
     premises = () if failed.column == INIT else (types.name,)
-    plan = CellPlan(premises, assumptions=frozenset(problem.from_model), helpers=model.prover.helpers)
+    plan = CellPlan(premises, assumptions=frozenset(problem.from_model))
     likely = list(facts)
     if failed.column > INIT:
         assigned = get_dependencies(system).assigned[system.actions[failed.column - 1].closed]

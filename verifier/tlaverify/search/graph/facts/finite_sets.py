@@ -9,13 +9,11 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
-OTHER_FACTS: Final = (
-    (),
-    ("FS_EmptySet", "FS_Singleton", "FS_CardinalityType"),
-    ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType"),
+"""A step that counts a set in the state begins with these."""
+COUNTING_FACTS: Final = frozenset(
+    (*FIRST_FACTS, "FS_Singleton", "FS_CardinalityType", "FS_AddElement", "FS_RemoveElement", "FS_Subset")
 )
-"""A step that counts a set in the state cites FIRST_FACTS. If it fails, it tries each of these groups."""
-COUNTING_FACTS: Final = frozenset(FIRST_FACTS).union(*OTHER_FACTS)
+"""All that such a step may cite."""
 
 
 def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:

@@ -10,8 +10,7 @@ This is an ordinary theorem, so the trusted part is not involved.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
-from enum import Enum, auto
+from collections.abc import Container, Mapping
 from functools import lru_cache
 from typing import Final
 
@@ -44,18 +43,6 @@ _SMALL_NODES: Final = 400
 """A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
 _MAX_REMAINDER: Final = 0.9
 """A helper becomes a symbol only if that shrinks a large formula to this share of its size."""
-
-
-class Helpers(Enum):
-    """How a step treats the helper definitions that it uses."""
-
-    EQUATIONS = auto()
-    """It cites the equations of the large ones, and expands the others."""
-    SETS_HIDDEN = auto()
-    """The same, but computed constant sets are arbitrary sets."""
-    HIDDEN = auto()
-    """It knows nothing about the large ones, the computed sets and the constant operators."""
-    EXPANDED = auto()
 
 
 @lru_cache(maxsize=16)
@@ -127,28 +114,6 @@ def measure_written_size(
         return known[term.op, parts]
 
     return measure_size(term, {})
-
-
-def list_unexpanded(system: TransitionSystem, large: Iterable[Symbol], helpers: Helpers) -> list[Symbol]:
-    """The definitions that a step does not expand."""
-    if helpers is Helpers.EXPANDED:
-        return []
-    constant = [d for s, d in system.own.items() if s.level is Level.CONSTANT]
-    sets = [d.symbol for d in constant if not d.params and _is_computed(d.body, system)]
-    operators = [d.symbol for d in constant if d.params and not _builds_function(d.body, system)]
-    more = {Helpers.EQUATIONS: [], Helpers.SETS_HIDDEN: sets, Helpers.HIDDEN: sets + operators}
-    return [*large, *more[helpers]]
-
-
-def _is_computed(term: Term, system: TransitionSystem) -> bool:
-    head = unfold_head(term, system.own)
-    return isinstance(head, Bind) and head.binder in (Binder.MAP, Binder.FILTER)
-
-
-def _builds_function(term: Term, system: TransitionSystem) -> bool:
-    """Whether the term makes a function.  Such a helper usually computes a part of the next state."""
-    head = unfold_head(term, system.own)
-    return isinstance(head, Bind) and head.binder is Binder.FUNCTION
 
 
 def state_defining_equation(definition: Definition, taken: Container[str]) -> Term:

@@ -1,6 +1,5 @@
 r"""Atoms that relate parts of the state to each other, and the conditions under which terms have values.
 
-watch[p] = myreq[q]                 two parts with values from one set
 requests[watch[p]] = "granted"      a nested term of the specification
 mark \in DOMAIN row                 the condition of row[mark]
 """
@@ -8,10 +7,9 @@ mark \in DOMAIN row                 the condition of row[mark]
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations_with_replacement
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.from_types import describe_part
 from tlaverify.search.infer.grammar.variants import find_type
@@ -60,26 +58,6 @@ def propose_nested_terms(
                 target = builtin("APPLY", ref(variable), index.term)
                 for part, own in structure.list_parts(target, type_.args[1], index.parameters):
                     yield from describe_part(structure, part, own)
-
-
-def propose_equal_parts(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
-    """Equations between parts of the state that hold identifiers from one set, or sequences of one type."""
-    parts = [
-        (
-            part,
-            {
-                a
-                for a in structure.list_alternatives(type_)
-                if not is_builtin_of(structure.unfold(a), ("{}", "SUBSET"))
-            },
-        )
-        for part, type_ in structure.list_state_parts(types)
-        if not structure.is_plain_number(type_)
-    ]
-    for (one, own), (two, other) in combinations_with_replacement(parts, 2):
-        if own & other and (one is not two or one.parameters):
-            term, bounds = structure.rename_apart(two.term, two.parameters)
-            yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
 def _list_terms(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[tuple[Term, Domains]]:

@@ -11,7 +11,6 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar import containers, from_types, nested, tiers
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
-from tlaverify.search.infer.grammar.elements import propose_elements
 from tlaverify.search.infer.grammar.equations import propose_equations
 from tlaverify.search.infer.grammar.families import (
     find_declared_families,
@@ -96,13 +95,9 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "linear-equations": lambda c: propose_equations(
         c.system, c.types, c.problem.searched, lambda: [*c.samples, *c.instances.sample_other_sizes()]
     ),
-    "elements": lambda c: propose_elements(c.system, c.texts),
     "definedness": lambda c: nested.propose_definedness(c.system, c.texts),
     "nested-terms": lambda c: nested.propose_nested_terms(c.system, c.texts, c.types),
-    "equal-parts": lambda c: nested.propose_equal_parts(c.structure, c.types),
-    "optional-values": lambda c: containers.propose_optional_values(c.structure, c.types),
     "queue-ends": lambda c: containers.propose_queue_ends(c.structure, c.types),
-    "projections": lambda c: containers.propose_projections(c.structure, c.types),
     "quorum-members": lambda c: propose_quorum_members(c.indexed, find_families(c.instance), c.instance),
     "quantified": lambda c: _keep_bounded(c, tiers.quantify_atoms(c.table.list_varying())),
     "pairs-in-quorums": lambda c: _keep_bounded(

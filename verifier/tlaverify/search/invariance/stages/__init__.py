@@ -31,7 +31,6 @@ from tlaverify.search.invariance.stages.conjectured import try_conjectures, try_
 from tlaverify.search.invariance.stages.mined import refute_at_numerals, try_mining, try_mining_first
 from tlaverify.search.invariance.stages.sources import try_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
-from tlaverify.search.invariance.stages.step_goals import try_proved_lemmas
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import list_refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
@@ -40,7 +39,6 @@ from tlaverify.search.invariance.stages.without_search import (
     try_fewer_types,
     try_other_types,
     try_own_predicates,
-    try_without_circuit,
     try_without_lemmas,
 )
 
@@ -101,15 +99,12 @@ STAGES: Final = (
     Stage("own-predicates", try_own_predicates),
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
-    Stage("proved-lemmas", try_proved_lemmas, for_invariants=False),
     Stage("conjectures", try_conjectures, for_steps=False),
     Stage("other-types", try_other_types),
     Stage("late-mining", try_mining, for_steps=False),
-    Stage("own-predicates-by-prover", try_without_circuit),
     Stage("late-mining", try_mining, for_steps=False),  # again, if other goals have new lemmas
     Stage("enumeration", try_enumeration, for_invariants=False),  # late: a step goal is slow for each state
     Stage("short-clauses", partial(take_turn, name="short-clauses")),  # ADR 029
-    Stage("long-quorum-sequences", partial(take_turn, name="quorum-sequences")),
     Stage("long-general", partial(take_turn, name="general")),
 )
 """``python -m bench ablate`` measures the stages by their names."""

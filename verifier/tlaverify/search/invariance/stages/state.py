@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
@@ -117,7 +117,6 @@ class InferenceRun:
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     mined_with  the number of proved lemmas when mining was last tried; None if it was not.
     given_types  the original types, if the stage ``try_other_types`` has yet to try to repair them.
-    unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
@@ -146,7 +145,6 @@ class InferenceRun:
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
     completed: set[str] = field(default_factory=set)
     given_types: Typing | None = None
-    unsearched: tuple[Problem, Sequence[Term]] | None = None
 
     @property
     def awaits_mining(self) -> bool:

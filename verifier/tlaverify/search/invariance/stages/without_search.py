@@ -15,7 +15,6 @@ from tlaverify.search.engine.effort import Effort
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.cells import NEXT, CellKey, CellPlan, CellProof, join_steps
-from tlaverify.search.graph.facts.helpers import Helpers
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import has_cti
@@ -202,7 +201,7 @@ def try_enumeration(run: InferenceRun) -> Synthesised | None:
     model = GraphView(problem, run.checker)  # this proof neither uses nor yields lemmas
     every = model.whole.name_formula(disjunction([*states]), "States")
     proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
-    plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), helpers=Helpers.EXPANDED)
+    plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), expanded=True)
     scope, steps = proof.scope, []
     by_next = scope.cite(plan, (), scope.list_definitions([problem.system.next]), is_action=True)
     for number, (state, successors) in enumerate(states.items(), 1):
@@ -220,7 +219,7 @@ def try_enumeration(run: InferenceRun) -> Synthesised | None:
 
 
 def try_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
-    """Select an invariant among the module's predicates, by SAT or else by the prover."""
+    """Select an invariant among the module's predicates."""
     pause(Cost.WRITTEN)
     run.on_status("trying the module's own predicates")
     problem, space = run.problem, run.get_small_space()
@@ -229,21 +228,12 @@ def try_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
     own = next(filter(None, (extract_typing(problem.system, p, "") for p in predicates)), None)
     typed = 0 if own is None or own.formula in predicates else len(own.types)
     if own is not None and not problem.typing.name and 0 < typed < len(problem.system.variables):
-        run.unsearched = replace(problem, typing=own), predicates  # they state the other types in other words
-        found, run.unsearched = try_without_circuit(run), None
-        return found
+        # The predicates state the other types in other words, so there is no circuit.
+        pause(Cost.FALLBACK)
+        return prove_with_predicates(run, replace(problem, typing=own), predicates, Depth.THOROUGH)
     if problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
             synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
             result = search_and_prove(run, synthesis)
             return None if result is None or is_open(result := complete(run, result)) else result
-    run.unsearched = problem, predicates
     return None
-
-
-def try_without_circuit(run: InferenceRun) -> Synthesised | None:
-    """Let the prover select among the module's predicates, if the SAT solver could not."""
-    if run.unsearched is None:
-        return None
-    pause(Cost.FALLBACK)
-    return prove_with_predicates(run, *run.unsearched, Depth.THOROUGH)
