@@ -75,9 +75,6 @@ def infer(text: str, name: str, *flags: str) -> int:
 @pytest.mark.parametrize(
     ("module", "name", "words"),
     [
-        pytest.param(
-            "Mailbox", "TypeOK", r'pc[c] = "asked" => box[c] \in [item : Item]', marks=pytest.mark.drill
-        ),
         ("Peers", "NeverNext", "IndInv => NeverNext\n  BY DEF IndInv, "),
     ],
 )

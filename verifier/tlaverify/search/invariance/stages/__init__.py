@@ -37,7 +37,6 @@ from tlaverify.search.invariance.stages.without_search import (
     try_as_consequence,
     try_enumeration,
     try_fewer_types,
-    try_other_types,
     try_own_predicates,
     try_without_lemmas,
 )
@@ -100,7 +99,6 @@ STAGES: Final = (
     Stage("general", _learn_or_mine, for_steps=False),
     Stage("general", _begin_general, for_invariants=False),
     Stage("conjectures", try_conjectures, for_steps=False),
-    Stage("other-types", try_other_types),
     Stage("late-mining", try_mining, for_steps=False),
     Stage("late-mining", try_mining, for_steps=False),  # again, if other goals have new lemmas
     Stage("enumeration", try_enumeration, for_invariants=False),  # late: a step goal is slow for each state

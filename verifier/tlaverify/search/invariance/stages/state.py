@@ -116,7 +116,6 @@ class InferenceRun:
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
     mined_with  the number of proved lemmas when mining was last tried; None if it was not.
-    given_types  the original types, if the stage ``try_other_types`` has yet to try to repair them.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
@@ -144,7 +143,6 @@ class InferenceRun:
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
     completed: set[str] = field(default_factory=set)
-    given_types: Typing | None = None
 
     @property
     def awaits_mining(self) -> bool:

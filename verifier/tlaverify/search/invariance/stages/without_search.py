@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -21,9 +21,8 @@ from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
-from tlaverify.search.infer.premises.conditional_types import guess_conditional_types
 from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem, widen_types
+from tlaverify.search.infer.problem.problem import widen_types
 from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.few_states import enumerate_states
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open, try_proof
@@ -31,7 +30,7 @@ from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.invariance.stages.sources import prove_with_predicates
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
-from tlaverify.search.invariance.weaker_types import find_unpreserved, propose_weaker_types
+from tlaverify.search.invariance.weaker_types import propose_weaker_types
 
 _STATES_EFFORT: Final = Effort("", 0.9)
 """The steps of an enumeration are true, so they get nearly all.  Only 1 would search for counterexamples."""
@@ -62,7 +61,7 @@ def try_fewer_types(run: InferenceRun) -> Synthesised | None:
     if is_open_type and (own := _try_own_types(run)) is not None:
         return own
     pause(Cost.WRITTEN)
-    escaping, run.given_types = [], problem.typing
+    escaping = []
     if shared.typing is not None:  # a related goal may have proved it in the meantime
         run.problem = replace(problem, typing=shared.typing)
     elif types in shared.open_types:
@@ -71,7 +70,7 @@ def try_fewer_types(run: InferenceRun) -> Synthesised | None:
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
     at_once = len(problem.related) < 2
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        return try_other_types(run, Cost.PROOF)
+        return _try_weaker_types(run, problem.typing)
     wider = widen_types(run.problem)
     if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
         run.problem, run.widened = wider, True
@@ -140,22 +139,14 @@ def _try_own_types(run: InferenceRun) -> Synthesised | None:
     return None
 
 
-def try_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesised | None:
-    """Prove the property without lemmas, but with more effort, conditional types or weaker types."""
-    if run.given_types is None or _has_cti(run, None):
-        return None
-    pause(cost)
-    problem, run.given_types = replace(run.problem, typing=run.shared.typing or run.given_types), None
-    model = run.shared.proved
+def _try_weaker_types(run: InferenceRun, given: Typing) -> Synthesised | None:
+    """Prove the property without lemmas, but with more effort or weaker types."""
+    pause(Cost.PROOF)
+    problem, model = replace(run.problem, typing=run.shared.typing or given), run.shared.proved
     proof = model.propose(problem)
     if (found := try_proof(proof, Depth.THOROUGH)) or not proof.loses_types:
         return found
     pause(Cost.FALLBACK)
-    for typing in _propose_conditional_types(run, problem):
-        found = try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH)
-        if found or typing.types == problem.typing.types:  # the learners can use these types
-            run.problem = replace(problem, typing=typing)
-            return found
     for typing in propose_weaker_types(model, proof):
         if found := try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH):
             return found
@@ -170,25 +161,6 @@ def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
         if problem.typing.missing is None and (sample := space.get_instances(problem).sample_smallest()):
             return has_cti([space.get_oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
     return None
-
-
-def _propose_conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
-    """Yield type invariants that conditional types make inductive: for all variables, then for the goal's."""
-    whole = problem.typing
-    try:
-        sample = run.shared.get_space(problem, _STRATEGY).get_instances(problem).sample_smallest()
-    except NotExplored:
-        return
-    needed = whole.restrict(variables_in(problem.stated, problem.system.definitions))
-    for typing in (whole,) if needed.types == whole.types else (whole, needed):
-        facts = [] if sample is None else list(guess_conditional_types(typing, sample))
-        while facts:
-            lost = find_unpreserved(run.shared.proved, problem, [typing.formula, *facts])
-            if not lost:
-                yield typing.with_frozen(tuple(facts))
-            if not lost or typing.formula in lost:
-                break
-            facts = [fact for fact in facts if fact not in lost]
 
 
 def try_enumeration(run: InferenceRun) -> Synthesised | None:
