@@ -169,3 +169,21 @@ def test_a_costly_model_is_searched_in_a_smaller_instance() -> None:
 def test_the_twins_of_an_explored_model(capsys: Capture, old: str, new: str, code: int) -> None:
     edit("Deadlocks", old, new)
     assert infer(capsys, "Deadlocks", "--budget", "0.01")[0] == code
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize(
+    ("old", "new", "code"),
+    [
+        (r"{s \in Shard : l[s] = n}", r"Shard \ {s \in Shard : l[s] # n}", 0),
+        ("posted' = epoch", "posted' = epoch + 1", 10),
+    ],
+)
+def test_the_twins_of_a_costly_model(capsys: Capture, old: str, new: str, code: int) -> None:
+    """With all eight shards, the 2,000 states would take a minute."""
+    edit("Rebalance", old, new)
+    file = Path("Rebalance.cfg")
+    file.write_text(
+        file.read_text(encoding="utf-8").replace(", s3, s4, s5, s6, s7, s8", ""), encoding="utf-8"
+    )
+    assert infer(capsys, "Rebalance")[0] == code

@@ -73,10 +73,7 @@ def infer(text: str, name: str, *flags: str) -> int:
 
 
 @pytest.mark.parametrize(
-    ("module", "name", "words"),
-    [
-        ("Peers", "NeverNext", "IndInv => NeverNext\n  BY DEF IndInv, "),
-    ],
+    ("module", "name", "words"), [("Peers", "NeverNext", "IndInv => NeverNext\n  BY DEF IndInv, ")]
 )
 def test_without_a_search(module: str, name: str, words: str) -> None:
     text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")

@@ -12,7 +12,7 @@ def proof(last: Draft) -> StepsProof:
         (
             DraftStep("1", "A", OBVIOUS),
             DraftStep("2", "B", OBVIOUS),
-            DraftStep("3", r"PICK x \in S : TRUE", OBVIOUS),
+            DraftStep("3", r"PICK x \in S : TRUE", OBVIOUS, keyword="PICK"),
             DraftStep("4", "C", inner),
             DraftStep("", "QED", last),
         )

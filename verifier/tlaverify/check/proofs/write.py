@@ -62,10 +62,15 @@ def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, 
         own = (
             u.name for u in parsed.units if isinstance(u, ast.OpDef) and statement.endswith(f"[]{u.name}\n")
         )
-        _, keyword, unfolded = steps.rpartition("QED")[2].partition("DEF")
+        qed = last.proof.steps[-1].proof if isinstance(last.proof, ast.Steps) else last.proof
+        spans = [name.span for name in qed.defs] if isinstance(qed, ast.By) else []
+        unfolded = [
+            generated[_offset(proof, s.line, s.column) : _offset(proof, s.end_line, s.end_column)]
+            for s in spans
+        ]
         names = dict.fromkeys([*_temporal(module, theorem.statement), *own])
-        if new := [name for name in names if name not in unfolded.replace(",", " ").split()]:
-            steps += f"{',' if keyword else ' DEF'} {', '.join(new)}"
+        if new := [name for name in names if name not in unfolded]:
+            steps += f"{',' if unfolded else ' DEF'} {', '.join(new)}"
         text = _with_proof_text(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
         at, inserted = _offset(source, node.span.line, 1), f"{lemmas}\n\n"
     else:

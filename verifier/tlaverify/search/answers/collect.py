@@ -1,4 +1,4 @@
-"""Enter the proofs of a model's checks into one proof graph.
+"""Copy the rows that the certified theorems use into the graph that is shortened and written (ADR 084).
 
 Equal conjuncts share a row, and equal assumptions and lemmas are kept once.  A conjunct that is TRUE, or just
 another name for a definition of the user's, disappears.

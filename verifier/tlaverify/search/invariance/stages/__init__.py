@@ -103,7 +103,7 @@ STAGES: Final = (
     Stage("late-mining", try_mining, for_steps=False),  # again, if other goals have new lemmas
     Stage("enumeration", try_enumeration, for_invariants=False),  # late: a step goal is slow for each state
     Stage("short-clauses", partial(take_turn, name="short-clauses")),  # ADR 029
-    Stage("long-general", partial(take_turn, name="general")),
+    Stage("general", partial(take_turn, name="general")),  # it resumes, with the rest of the budget
 )
 """``python -m bench ablate`` measures the stages by their names."""
 
