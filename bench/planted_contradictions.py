@@ -1,9 +1,9 @@
 """Count the contradictory assumptions that are noticed: ``python -m bench planted_contradictions FILE...``.
 
-A top-level step of a correct proof follows from the theorem's assumptions and the lemmas that it cites, unless
-it rests on a local assumption.  So adding its negation plants a contradiction, which may be many steps deep.
-Only theorems that cite lemmas are used.  The exit code is 1 if the longer search, which is meant for theorems
-without lemmas, finds a contradiction that the shorter one misses.
+A top-level step of a correct proof follows from the theorem's assumptions and the lemmas that it cites,
+unless it rests on a local assumption.  So adding its negation plants a contradiction, which may be many steps
+deep.  Only theorems that cite lemmas are used.  The exit code is 1 if the longer search, which is meant for
+theorems without lemmas, finds a contradiction that the shorter one misses.
 """
 
 from __future__ import annotations
@@ -24,6 +24,8 @@ from tlaverify.solvers.schedule.run import run_or_raise
 def plant(file: Path) -> Iterator[Obligation]:
     """The contexts of the module's theorems, with a step as the goal: the encoder asserts its negation."""
     snapshot = Workspace().snapshot(file)
+    if snapshot.program is None:
+        sys.exit(f"{file} cannot be loaded")
     module = snapshot.program.main
     for theorem in module.theorems:
         name = f"{module.name}!{theorem.id}"

@@ -8,12 +8,13 @@ from typing import Final
 
 from tlaverify.language.syntax import ast
 
+_LEAVES: Final = ("Span", "str", "str | None", "int", "bool")
 _PARTS: Final[dict[type, tuple[str, ...]]] = {
-    kind: tuple(f.name for f in dataclasses.fields(kind) if f.name != "span")
+    kind: tuple(f.name for f in dataclasses.fields(kind) if f.type not in _LEAVES)
     for kind in vars(ast).values()
     if isinstance(kind, type) and issubclass(kind, ast.Node)
 }
-"""The field names of each node type."""
+"""For each node type, the fields that may hold nodes."""
 
 
 def nodes(root: ast.Node) -> Iterator[ast.Node]:
@@ -28,7 +29,9 @@ def nodes(root: ast.Node) -> Iterator[ast.Node]:
         if parts is None or not isinstance(n, ast.Node):  # a name or a number
             continue
         yield n
-        todo.extend([getattr(n, name) for name in parts])
+        for name in parts:
+            if part := getattr(n, name):
+                todo.append(part)
 
 
 def children(node: ast.Node) -> Iterator[ast.Node]:

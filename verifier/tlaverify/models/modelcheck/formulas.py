@@ -75,7 +75,7 @@ class CachedTerm:
 
         changing  if given, only the steps that change one of these cells count.
         """
-        mask, moved = self._now.mask | self._after.mask, changing and changing.mask
+        mask, moved = self._now.mask | self._after.mask, changing.mask if changing else None
         new = {(key & mask, after & mask) for key, after in steps if moved is None or (key ^ after) & moved}
         new = new - self._true_steps
         if not all(starmap(self._cached, new)):

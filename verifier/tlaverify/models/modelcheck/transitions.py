@@ -207,7 +207,9 @@ class CachedTransitions:
         """Keep what another process has computed, if this one has the same cases."""
         for name, key, reads, steps in results:
             if (case := self._guards.named.get(name)) is not None:
-                self._space.forest.store(case.tree, 0, key, reads, self._shared[steps], 1 + len(steps) // 4)
+                self._space.forest.store(
+                    case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4
+                )
 
     def _miss(self, case: _Case, key: int) -> Steps:
         """Compute the steps of a case, and keep them."""
@@ -232,7 +234,7 @@ class CachedTransitions:
         # The other actions miss so often that their results are not worth sending.
         if space.news is not None and (case.codes or action.trackable):
             space.news.append((case.name, key, reads, steps))
-        space.forest.store(case.tree, 0, key, reads, self._shared[steps], 1 + len(steps) // 4)
+        space.forest.store(case.tree, 0, key, reads, self._shared[steps], size=1 + len(steps) // 4)
         return steps
 
     def _compute(self, action: _Action, key: int) -> list[tuple[int, int]]:

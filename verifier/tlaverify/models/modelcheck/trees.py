@@ -64,7 +64,7 @@ class Forest:
         tree.roots.clear()
 
     def store(
-        self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any, size: int = 1
+        self, tree: Tree, root: int, key: int, reads: Sequence[CellSet], result: Any, *, size: int = 1
     ) -> None:
         """Keep a result for all keys that agree with ``key`` on the cells that were read.
 

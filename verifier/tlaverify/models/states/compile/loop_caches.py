@@ -15,8 +15,9 @@ from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.compile.facts import TermProperties, function_of_range
-from tlaverify.models.states.compile.updates import bound_by
+from tlaverify.models.states.compile.updates import bound_by, new_entry
 from tlaverify.models.states.compile.views import CodeScope
 from tlaverify.models.states.problems import FAILURES
 
@@ -27,8 +28,8 @@ _MISSES_PER_REVIEW: Final = 2_000
 _MIN_HITS_PER_MISS: Final = 0.5
 """A lookup costs about a third of a short loop."""
 _MAX_RESULTS: Final = 16_000
-_MAX_LISTED: Final = 50_000
-"""The elements in all cached lists.  If each is a set of its own, they take about 30 MB."""
+_MAX_LISTED: Final = 100_000
+"""The elements in all cached lists.  If each is a set of its own, they take about 60 MB."""
 ON_STEPS: Final = ("'", "UNCHANGED", "ENABLED", "[]_", "<<>>_", "\\cdot")
 
 
@@ -41,18 +42,24 @@ def with_cache(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
     return cache_by_inputs(w, term, here, text)
 
 
-def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str) -> str:
-    """Wrap source that reads no more than the term in a cache, if that is possible."""
+def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str, is_costly: bool = False) -> str:
+    """Wrap source that reads no more than the term in a cache, if that is possible.
+
+    is_costly  whether a hit saves so much that the key may take a loop of its own.
+    """
     if w.facts.reads(term).after or w.facts.has_effects(term) or w.needs_infinite_search(term, here):
         return text
     outer = [here.bound[symbol] for symbol in term.free]
     if any(var.params or (var.delayed and not var.harmless) for var in outer):
         return text
-    inputs = _Inputs(w, term)
-    if inputs.is_coarse:  # the cache by cells would record whole variables
+    inputs = _Inputs(w, term, is_costly)
+    if inputs.is_coarse and not is_costly:  # the cache by cells would record whole variables
         return text
     name = w.fresh("cache")
-    key = ", ".join(_key_text(w, part, term, here) for part in inputs.found)
+    parts = [_key_text(w, part, term, here) for part in inputs.found]
+    for use, entry in inputs.observed.items():
+        parts.append(f"{w.keep(_observe)}({w.value(entry.args[0], here)}, {new_entry(w, entry, use, here)})")
+    key = ", ".join(parts)
     opening = f"{name}(lambda: ({key}), lambda: "
 
     def turn_off() -> None:
@@ -61,6 +68,19 @@ def cache_by_inputs(w: TermCompiler, term: Term, here: CodeScope, text: str) -> 
 
     w.names[name] = _new_cache(turn_off)
     return f"{opening}{text})"
+
+
+def _observe(function: Value, use: Callable[[Value], Value]) -> object:
+    """What ``use`` makes of each entry of a function.  Where it fails, the entry stands for itself."""
+    if not isinstance(function, tuple | Function):
+        return None, function
+    seen: list[object] = []
+    for argument, entry in pairs(function).items():
+        try:
+            seen.append((argument, use(entry)))
+        except FAILURES:
+            seen.append((argument, None, entry))
+    return frozenset(seen)
 
 
 def _key_text(w: TermCompiler, part: Term, term: Term, here: CodeScope) -> str:
@@ -78,23 +98,27 @@ def _find_uses(facts: TermProperties, variable: Term, term: Term, seen: set[tupl
     seen.add((variable, term))
     if variable in (term, function_of_range(term)):
         return {"value" if variable == term else "range"}
-    pairs = [(variable, part) for part in children(term)]
+    inner = [(variable, part) for part in children(term)]
     if isinstance(term, Apply) and (definition := facts.definition(term)) is not None:
         passed = zip(definition.params, term.args, strict=True)
-        pairs = [
+        inner = [
             (ref(param), definition.body) if arg == variable else (variable, arg) for param, arg in passed
         ]
-        pairs.append((variable, definition.body))
-    return {use for pair in pairs for use in _find_uses(facts, *pair, seen)}
+        inner.append((variable, definition.body))
+    return {use for pair in inner for use in _find_uses(facts, *pair, seen)}
 
 
 class _Inputs:
     """Cheap terms whose values determine that of a given one.
 
     is_coarse  whether one of them is a function of the state of which the term may read only a part.
+    observed   with ``observes``, uses such as ``role[p] = "dead"``, each with its ``role[p]``.  Their values
+               for all p take the place of ``role``, so that other changes of a role cause no miss.
     """
 
-    def __init__(self, w: TermCompiler, term: Term) -> None:
+    def __init__(self, w: TermCompiler, term: Term, observes: bool) -> None:
+        self._observes = observes
+        self.observed: dict[Term, Apply] = {}
         self._facts = w.facts
         self._variables, self._split = w.variables, w.split
         self._seen: set[tuple[Term, frozenset[Symbol]]] = set()
@@ -110,6 +134,10 @@ class _Inputs:
         if outer == term.free and self._is_path(term):
             self.found[term] = None
             return
+        if self._observes and (entry := self._find_entry(term)) is not None:
+            self.observed[term] = entry
+            self._visit(entry.args[1], outer)
+            return
         definition = self._facts.definition(term)
         is_opaque = definition is not None and (definition.recursive or not self._facts.by_value(definition))
         if is_opaque or is_builtin_of(term, ON_STEPS) or not outer.isdisjoint(bound_by(term)):
@@ -122,6 +150,17 @@ class _Inputs:
         for part in children(term):
             self._visit(part, outer)
 
+    def _find_entry(self, term: Term) -> Apply | None:
+        """The ``f[p]`` in a term such as ``f[p].role = "dead"``, if f is a variable."""
+        while is_builtin_of(term, ("APPLY", "=")) and self._facts.definition(term) is None:
+            first, second = term.args
+            if term.op.name == "APPLY" and isinstance(first, Apply) and first.op.kind is Kind.VARIABLE:
+                return term
+            if second.free or not self._facts.constant(second):
+                return None
+            term = first
+        return None
+
     def _add_whole(self, term: Term, outer: frozenset[Symbol]) -> None:
         reads = self._facts.reads(term)
         self.is_coarse |= not reads.now.isdisjoint(self._split)
@@ -130,6 +169,8 @@ class _Inputs:
 
     def _is_path(self, term: Term) -> bool:
         """Whether the term is like ``inbox[p].first``."""
+        if self._observes and is_builtin(term, "DOMAIN"):
+            return self._is_path(term.args[0])
         if is_builtin(term, "APPLY"):
             function, argument = term.args
             return self._is_path(function) and (self._facts.constant(argument) or self._is_path(argument))

@@ -420,7 +420,8 @@ class _Writer:
             return loops, body
         test = in_all_branches(w, builtin("/\\", *guards), inner)
         selection = map_body(term, lambda own: builtin("/\\", *[*conjuncts(own)][: len(guards)]))
-        listed = cache_by_inputs(w, selection, here, f"[{loops[0].names} {loops[0]} if step() or {test}]")
+        text = f"[{loops[0].names} {loops[0]} if step() or {test}]"
+        listed = cache_by_inputs(w, selection, here, text, is_costly=True)
         return [replace(loops[0], items=listed)], builtin("/\\", *parts[len(guards) :])
 
     def _for_all(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:

@@ -8,10 +8,10 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.places import Places
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc
-from tlaverify.models.states.overrides.table import Effect, override_of
 
 _COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
 _NEUTRAL: Final = (("+", Num(0)), ("*", Num(1)))
@@ -55,7 +55,13 @@ def first_difference(terms: Iterable[Term]) -> str:
 
 def _difference(call: Apply) -> tuple[str, str] | None:
     """How TLC's value of the call differs from its definition, and a hint; None if it does not."""
-    row, name = override_of(call.op), name_in_tlc(call.op)
+    name = name_in_tlc(call.op)
+    if name[0] not in library_modules() or name[0] == "FiniteSets":
+        return None
+    # Most proofs never get here, and the table's imports take a twentieth of the check after an edit.
+    from tlaverify.models.states.overrides.table import Effect, override_of
+
+    row = override_of(call.op)
     if name == ("FiniteSetsExt", "ReduceSet") and len(call.args) >= 3:  # it is defined by FoldSet
         return None if _combines(call.args[-3]) else _ANY_ORDER
     if row is None:
