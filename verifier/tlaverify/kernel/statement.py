@@ -5,10 +5,11 @@ from __future__ import annotations
 import hashlib
 from dataclasses import dataclass, fields
 from enum import Enum
+from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bound, Kind, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Bound, Kind, LetDef, Level, Symbol, Term
 
 _FIELDS: Final = {
     kind: tuple(f.name for f in fields(kind) if f.compare) for kind in (Definition, Hypothesis, New, Sequent)
@@ -91,7 +92,13 @@ def _write_symbol(symbol: Symbol, defined: dict[Symbol, None]) -> str:
     """The line for a symbol.  A defined symbol is added to ``defined``."""
     if symbol.kind is Kind.DEFINED:
         defined[symbol] = None
-    kind = f"{symbol.kind.value} {symbol.arity} {int(symbol.level)} {int(symbol.rigid)}"
+    return _line_of(symbol, symbol.level)
+
+
+@lru_cache(4096)
+def _line_of(symbol: Symbol, level: Level) -> str:
+    """``level`` is part of the cache's key, because equal bound symbols may differ in it."""
+    kind = f"{symbol.kind.value} {symbol.arity} {int(level)} {int(symbol.rigid)}"
     return f"{kind} {symbol.name!r} {symbol.scope!r}"
 
 

@@ -13,9 +13,8 @@ that files of two branches can be merged line by line.
 If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
 
 The cache stores the hints that are not in a file.  Learning what a proof needs takes a little more time than
-the
-proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is done
-when its definitions have changed for the second time since the hint, or since the first proof.
+the proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is
+done when its definitions have changed for the second time since the hint, or since the first proof.
 """
 
 from __future__ import annotations
@@ -24,6 +23,7 @@ import base64
 import hashlib
 import re
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from itertools import chain
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -52,6 +52,21 @@ class _File(NamedTuple):
     passes: dict[str, str]
 
 
+class _Keys:
+    """The digests of one obligation.  Its proof asks for each of them several times."""
+
+    def __init__(self, obligation: Obligation) -> None:
+        self.obligation: Final = obligation
+
+    @cached_property
+    def statement(self) -> str:
+        return statement_key(self.obligation)
+
+    @cached_property
+    def form(self) -> str:
+        return form_digest(self.obligation)
+
+
 class Hints:
     """The hints in a cache and in the hint files of some folders. Unreadable hints count as missing.
 
@@ -62,10 +77,11 @@ class Hints:
         self._folders: Final = tuple(map(Path, folders))
         self._read: dict[Path, tuple[tuple[int, int], _File]] = {}
         self.cache: Final = cache
+        self._latest: _Keys | None = None
 
     def find(self, obligation: Obligation) -> Hint | None:
         """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
-        key = statement_key(obligation)
+        key = self._keys(obligation).statement
         own = parse_hints(f"{key} {self._read_cached_hint(key).rstrip(_CHANGED)}")
         files = (file.hints for file in self._files(obligation))
         found = (hints.get(key) for hints in chain((own,), files))
@@ -73,29 +89,34 @@ class Hints:
 
     def late_pass(self, obligation: Obligation) -> str:
         """The name of the pass that proved the obligation after others had failed; empty if none is known."""
-        names = (f.passes.get(statement_key(obligation)) for f in self._files(obligation) if f.passes)
+        names = (f.passes.get(self._keys(obligation).statement) for f in self._files(obligation) if f.passes)
         return next(filter(None, names), "")
 
     def keep(self, obligation: Obligation, hint: Hint) -> None:
         """Store the hint in the cache."""
         if self.cache is not None:
-            self.cache.put_hint(statement_key(obligation), _format_hint(hint))
+            self.cache.put_hint(self._keys(obligation).statement, _format_hint(hint))
 
     def keep_whole(self, obligation: Obligation) -> None:
         """Record in the cache that unhinted queries proved the obligation under these definitions."""
         if self.cache is not None and not self.whole(obligation):
-            self.cache.put_hint(form_digest(obligation), _WHOLE)
+            self.cache.put_hint(self._keys(obligation).form, _WHOLE)
             if not self.worth_learning(obligation):
-                key = statement_key(obligation)
+                key = self._keys(obligation).statement
                 self.cache.put_hint(key, self._read_cached_hint(key) + _CHANGED)
 
     def whole(self, obligation: Obligation) -> bool:
         """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
-        return self.cache is not None and self._read_cached_hint(form_digest(obligation)) == _WHOLE
+        return self.cache is not None and self._read_cached_hint(self._keys(obligation).form) == _WHOLE
 
     def worth_learning(self, obligation: Obligation) -> bool:
         """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
-        return self._read_cached_hint(statement_key(obligation)).endswith(2 * _CHANGED)
+        return self._read_cached_hint(self._keys(obligation).statement).endswith(2 * _CHANGED)
+
+    def _keys(self, obligation: Obligation) -> _Keys:
+        if self._latest is None or self._latest.obligation is not obligation:
+            self._latest = _Keys(obligation)
+        return self._latest
 
     def _read_cached_hint(self, key: str) -> str:
         return "" if self.cache is None else self.cache.get_hint(key)
