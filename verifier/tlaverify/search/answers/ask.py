@@ -259,8 +259,12 @@ class InvariantSearch:
     @cached_property
     def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
-        # In a large system, a second search with a switch costs too much.  Proofs drop what they do not need.
-        return self.constants.propose_types(self.with_switches and is_large(self.get_system()))
+        return self.constants.propose_types(self.assumes_switches)
+
+    @property
+    def assumes_switches(self) -> bool:
+        """In a large system, a second search costs too much.  Proofs drop what they do not need."""
+        return self.with_switches and is_large(self.get_system())
 
     def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
         system, additions = self._open_system(from_model)

@@ -73,10 +73,12 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 """The same if only named invariants are asked for."""
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
-_EAGER_SECONDS: Final = 10.0
+_EAGER_SECONDS: Final = 4.0
 """For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
+_FEW_CHECKS: Final = 4
+"""With more checks, the searches begin with random walks of their own."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _RUN_SECONDS: Final = 75.0
@@ -86,11 +88,13 @@ A user still waits for that; ``verify check`` is for longer runs.
 """
 _NAMED_BUDGET: Final = 3.5
 """A search for one named property gets this many budgets, because no other answer waits for it."""
-_PATIENCE: Final = 20.0
+_HEAD_START: Final = 10.0
+"""The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
+_PATIENCE: Final = 10.0
 """The searches end after this many nominal seconds without a verdict.  Few verdicts come later (ADR 082)."""
-_LEAST_PROPERTY_SECONDS: Final = 6.0
+_LEAST_PROPERTY_SECONDS: Final = 3.0
 """A temporal property begins late, so it gets this much even then."""
-_NARROWING_SHARE: Final = 0.1
+_NARROWING_SHARE: Final = 0.05
 """The further share of the budget in which open invariants are tried with stronger assumptions.
 
 It is small, because most of them stay open.
@@ -261,7 +265,7 @@ class _Session:
         # An early proof must not hide an error in the model.
         self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
-        if self._needs_proof_of_no_deadlock():
+        if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
             self._finish_exploration(self._exploration, get_seconds_spent() - began)
@@ -277,9 +281,7 @@ class _Session:
         if options.max_states is None and options.prove:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
-            # More states cannot settle a property that needs a proof, so the result would stay open.
-            is_futile = self._subject.system.constants and any(map(self._is_open, self._checks))
-            if not is_futile and any(
+            if not self._must_stay_open() and any(
                 self._get_finding(check).status is not Status.VIOLATED for check in uncovered
             ):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
@@ -288,6 +290,10 @@ class _Session:
         if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._proofs)
+
+    def _must_stay_open(self) -> bool:
+        """Whether a check needs a proof that was not found.  More states cannot make it pass."""
+        return bool(self._subject.system.constants) and any(map(self._is_open, self._checks))
 
     def _open_model(self) -> None:
         listener = ExplorationListener(
@@ -388,11 +394,12 @@ class _Session:
         if len(self._question.properties) == 1:
             scheduler = Scheduler(_NAMED_BUDGET * budget)
         else:
-            scheduler = Scheduler(budget, patience=budget * _PATIENCE)
+            scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
 
         def explore() -> None:
             self._explore(first_states, _FIRST_SECONDS)
-            pause(Cost.WRITTEN)  # proofs without lemmas go first
+            # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
+            pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.WRITTEN)
             while scheduler.searching and self._exploration is not None:
                 if not self._paced.advance(self._max_states, _EAGER_SECONDS):
                     break
@@ -445,11 +452,13 @@ class _Session:
             with_values = bool(coverage.constraints) or not coverage.complete
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
-                if failed.violation is None and (failed.problem or failed.temporal):
+                # Each instance of a large model takes seconds, and many goals have walked such instances.
+                is_covered = self._search.assumes_switches and len(self._checks) > _FEW_CHECKS
+                if failed.violation is None and (failed.temporal or (failed.problem and not is_covered)):
                     failed = refute_in_other_order(self._search, check, failed, budget)
                 if failed.violation is not None:
                     self._record(check, offer_order(self._search, failed, again, budget))
-                elif check.kind is CheckKind.INVARIANT:
+                elif check.kind is CheckKind.INVARIANT and not self._search.assumes_switches:
                     self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
@@ -482,7 +491,10 @@ class _Session:
                 if known is not None and not self._needs_explanation(known):
                     return
                 with suppress(_Refuted):
-                    self._record(check, self._attempt(check, report_progress))
+                    attempt = self._attempt(check, report_progress)
+                    if attempt.violation is not None and check.kind is CheckKind.INVARIANT:
+                        self._await_exploration(check, attempt)
+                    self._record(check, attempt)
                     return
 
         def rank(seconds: float) -> float:
@@ -490,8 +502,25 @@ class _Session:
 
         job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
         if check.kind is CheckKind.PROPERTY:
-            return replace(job, least_seconds=self._options.budget * _LEAST_PROPERTY_SECONDS)
+            least = self._options.budget * _LEAST_PROPERTY_SECONDS
+            return replace(job, least_seconds=least, extend_patience=self._extend_patience)
         return job
+
+    def _extend_patience(self) -> float:
+        """A temporal property takes longer than an invariant.  That pays once all these are proved."""
+        are_proved = all(c in self._proofs for c in self._checks if c.kind is CheckKind.INVARIANT)
+        return self._options.budget * _PATIENCE if are_proved else 0.0
+
+    def _await_exploration(self, check: Check, refuted: ProofAttempt) -> None:
+        """A violation in the user's own model would be a better answer than one with other constants."""
+        if not self._is_about_other_behaviours(check):
+            self._attempts[check] = refuted  # Ctrl-C must not lose it
+        try:
+            with suppress(BudgetSpent):
+                pause(Cost.FALLBACK)
+        except _Refuted:
+            self._attempts.pop(check, None)
+            raise
 
     def _needs_explanation(self, violation: Violation) -> bool:
         """Whether a search may show that the fault lies in the model's replacements, or in the fairness."""
@@ -507,8 +536,6 @@ class _Session:
         """Search for a proof; after a lasso, only for the missing fairness."""
 
         def is_true_in_model() -> bool:
-            with suppress(BudgetSpent):  # the violation with other constants must not get lost
-                pause(Cost.FALLBACK)  # one in the user's own model would be the better answer
             return self._get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
         finding, budget = self._get_finding(check), self._options.budget

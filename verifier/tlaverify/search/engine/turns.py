@@ -66,6 +66,7 @@ class ScheduledJob:
     on_resume  is called in the job after each pause at a checkpoint.  It may raise an exception to end the
                job.
     least_seconds  the nominal seconds that it gets even if the other jobs have used up the patience.
+    extend_patience  returns the nominal seconds by which it may outlast the patience.
     """
 
     run: Callable[[], object]
@@ -74,6 +75,7 @@ class ScheduledJob:
     budgeted: bool = True
     on_resume: Callable[[], None] = lambda: None
     least_seconds: float = 1.0
+    extend_patience: Callable[[], float] = lambda: 0.0
 
 
 class _Coroutine(greenlet):
@@ -93,7 +95,7 @@ class _Coroutine(greenlet):
         self.scheduler: Final = scheduler
         self.queued = queued
         self.spent = 0
-        self.expected = Cost.PLAIN
+        self.expected: float = Cost.PLAIN
         self.blocking = False
         self.atomic = False
         self.deadline = inf
@@ -104,11 +106,12 @@ class Scheduler:
 
     budget    multiplies BUDGET.
     patience  the nominal seconds after the last ``note_progress`` at which the searches end.
+    head_start  the nominal seconds before the patience begins to run out.
     """
 
-    def __init__(self, budget: float = 1.0, patience: float = inf) -> None:
+    def __init__(self, budget: float = 1.0, patience: float = inf, head_start: float = 0.0) -> None:
         self._patience: Final = patience * SECOND
-        self._last_progress = 0
+        self._last_progress = int(head_start * SECOND)
         self.home: Final = getcurrent()
         self._budget: Final = budget * BUDGET * SECOND
         self._jobs: Final[list[_Coroutine]] = []
@@ -147,7 +150,7 @@ class Scheduler:
         """Whether the budget allows the job another turn."""
         if not coroutine.job.budgeted:
             return True
-        if self._spent - self._last_progress > self._patience:
+        if self._spent - self._last_progress > self._patience + coroutine.job.extend_patience() * SECOND:
             return max(coroutine.spent, self._overtime) < coroutine.job.least_seconds * SECOND
         if self._spent < self._budget:
             return True
@@ -208,7 +211,8 @@ class Scheduler:
                 raise BudgetSpent
 
     def note_progress(self) -> None:
-        self._last_progress, self._overtime = self._spent + METER.spent - self._turn_began, 0
+        self._last_progress = max(self._last_progress, self._spent + METER.spent - self._turn_began)
+        self._overtime = 0
 
     def get_share_left(self) -> float:
         return max(0.0, 1 - (self._spent + METER.spent - self._turn_began) / self._budget)
@@ -218,7 +222,7 @@ class Scheduler:
         return coroutine.spent + METER.spent - self._turn_began
 
 
-def pause(cost: Cost) -> None:
+def pause(cost: float) -> None:
     """Announce the cost of the next part of a job, and let cheaper work go first.  This is a checkpoint."""
     if isinstance(coroutine := getcurrent(), _Coroutine):
         coroutine.expected = cost

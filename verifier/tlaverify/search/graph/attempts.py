@@ -8,6 +8,8 @@ from enum import IntEnum, auto
 from functools import cached_property
 from typing import Final
 
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import conjunction
 from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
@@ -15,6 +17,7 @@ from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.facts.library_facts import list_triggered_facts
 from tlaverify.search.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.search.graph.scope import AT_MOST_ONE
+from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.problem.counting import eliminate_counting
 from tlaverify.solvers.schedule.result import HORIZONS
 
@@ -62,6 +65,18 @@ class OpenCell:
         families = self.builder.scope.find_families(self.builder.list_terms(self.key, self.plan))
         return max((len(self.builder.graph.families[family]) for family in families), default=0)
 
+    @cached_property
+    def needs_instances(self) -> bool:
+        builder = self.builder
+        terms = builder.list_terms(self.key, self.plan)
+        used = symbols_in(conjunction(terms), builder.problem.system.definitions)
+        return builder.sizes.occur_in(terms) or any(helper in used for helper in builder.scope.large_helpers)
+
+    @property
+    def is_large_row(self) -> bool:
+        """Whether the cell encodes many actions.  It is split if its proof matters."""
+        return self.builder.can_split(self.key) and is_large(self.builder.problem.system)
+
     def with_all_premises(self) -> CellPlan:
         if self.key.column == INIT or self.plan.implied:
             return self.plan
@@ -69,8 +84,8 @@ class OpenCell:
 
 
 def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
-    # The pass for cardinalities also instantiates the equations of helpers.  Otherwise it adds nothing.
-    if builder.sizes.matter or builder.scope.large_helpers:
+    """The pass for cardinalities takes five times as long as the plain one, so most cells begin without."""
+    if builder.sizes.concern(key.conjunct):
         return FIRST_PASSES
     return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
 
@@ -80,10 +95,23 @@ def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
     facts, system = cell.plan.facts, cell.builder.problem.system
     if OPERATORS in facts:
         yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
-    elif cell.key.column == NEXT and is_large(system):
-        return  # all actions together have too many uses, and the row is split if it matters
+    elif cell.is_large_row:
+        return  # all actions together have too many uses
     elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
         yield replace(cell.plan, facts=(*facts, OPERATORS))
+
+
+def _encode_choices_without_types(cell: OpenCell) -> Iterator[CellPlan]:
+    """With types, one set of candidates may get several symbols, so that its facts do not match."""
+    terms = cell.builder.list_terms(cell.key, cell.plan)
+    if not cell.is_large_row and any(find_choices((term,), cell.builder.problem.system) for term in terms):
+        yield replace(cell.plan, facts=(OPERATORS,), effort=replace(_UNTYPED, factor=MOST_PASSES.factor))
+
+
+def _instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
+    """The pass for cardinalities also finds extrema, and instantiates the equations of helpers."""
+    if cell.needs_instances and not (cell.is_large_row):
+        yield replace(cell.plan, effort=FIRST_PASSES)
 
 
 def _encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
@@ -98,13 +126,13 @@ def _bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
 
 
 def _cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
-    if cell.quorum_facts or not cell.builder.sizes.matter:
+    if cell.quorum_facts or not cell.needs_instances:
         return
     system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
     if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
     for facts in (*list_triggered_facts(terms, system), ()):
-        yield replace(cell.plan, facts=facts)
+        yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 
 def _wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
@@ -144,9 +172,11 @@ class Rung:
 
 LADDER: Final = (
     Rung("operator-facts", Depth.GLANCE, _toggle_operator_facts),
+    Rung("untyped-choices", Depth.BRIEF, _encode_choices_without_types),
+    Rung("instances", Depth.GLANCE, _instantiate_lemmas, for_columns=True),
     Rung("untyped", Depth.BRIEF, _encode_without_types),
     Rung("horizons", Depth.BRIEF, _bound_instances),
-    Rung("triggered-facts", Depth.BRIEF, _cite_triggered_facts),
+    Rung("triggered-facts", Depth.PATIENT, _cite_triggered_facts),
     Rung("longer", Depth.PATIENT, _wait_longer),
     Rung("all-premises", Depth.PATIENT, _assume_all_conjuncts),
     Rung("most-passes", Depth.THOROUGH, _run_most_passes),

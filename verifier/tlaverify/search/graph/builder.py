@@ -63,6 +63,13 @@ class CellBuilder:
             self.graph.rows[key.conjunct].formula, self.problem.system
         )
 
+    def can_split(self, key: CellKey) -> bool:
+        """Whether the cell is about several actions, each of which could have a cell of its own."""
+        plan = self.graph.plans[key]
+        if key.column != NEXT or plan.implied or plan.draft:
+            return False
+        return len(self.graph.system.actions) > 1 and not self.names_its_action(key)
+
     def find_lemma(self, key: CellKey) -> str:
         """The name of the lemma that has the cell's step."""
         if key.column == INIT:

@@ -106,10 +106,17 @@ def check_edits(
 
 
 def find_needed_assumptions(
-    obligation: Obligation, assumptions: Iterable[Term], effort: Effort, trials: CellTrials
+    obligation: Obligation,
+    assumptions: Iterable[Term],
+    effort: Effort,
+    trials: CellTrials,
+    likely: Collection[Term] = (),
 ) -> list[Term]:
-    """Those of the assumptions without which this effort does not prove the obligation."""
-    leaf = _Assumptions(obligation, effort, assumptions)
+    """Those of the assumptions without which this effort does not prove the obligation.
+
+    likely  those that other steps have needed.
+    """
+    leaf = _Assumptions(obligation, effort, assumptions, likely)
 
     def check(obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
         results = trials.check(obligations, effort)
@@ -120,13 +127,19 @@ def find_needed_assumptions(
 
 
 class _Assumptions(ShrinkingLeaf[Term]):
-    def __init__(self, obligation: Obligation, effort: Effort, assumptions: Iterable[Term]) -> None:
+    def __init__(
+        self, obligation: Obligation, effort: Effort, assumptions: Iterable[Term], likely: Collection[Term]
+    ) -> None:
         super().__init__(obligation, effort)
+        # A switch that one step needs must not displace a milder assumption in another.
+        self._likely = [formula for formula in likely if not is_builtin(formula, "=")]
         # The work may not suffice to test all.  Switches and bounds exclude cases that the user cares about.
         self.kept = sorted(assumptions, key=lambda f: (not is_builtin(f, "="), not is_builtin(f, "<")))
 
     def propose_removals(self) -> Iterator[list[Term]]:
-        return bisect(self.kept, lambda: self.kept)
+        if others := [formula for formula in self.kept if formula not in self._likely]:
+            yield others
+        yield from bisect(self.kept, lambda: self.kept)
 
     def without(self, citations: Collection[Term]) -> Obligation:
         hypotheses = tuple(h for h in self.obligation.hypotheses if h.statement not in citations)

@@ -21,7 +21,8 @@ from tlaverify.search.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effor
 from tlaverify.search.engine.turns import note_progress
 from tlaverify.search.graph.attempts import MOST_PASSES, Depth, OpenCell, choose_first_effort, climb_ladder
 from tlaverify.search.graph.builder import CellBuilder
-from tlaverify.search.graph.cells import NEXT, CellFailure, CellKey, CellPlan, CellProof
+from tlaverify.search.graph.cells import CellFailure, CellKey, CellPlan, CellProof
+from tlaverify.search.graph.facts.helpers import is_large
 from tlaverify.search.graph.minimise import find_needed_assumptions
 from tlaverify.search.graph.open_steps import prove_open_steps
 from tlaverify.search.graph.operator_theorems import OperatorTheorems
@@ -192,7 +193,7 @@ class _Rounds:
             self._record_proof(key, plan)
             self._note_assumptions(key)
             return []
-        if not self._can_split(key):
+        if not self._builder.can_split(key):
             return [key]
         cases = self._list_cases(key)
         is_hard = self._locate and (prover.has_slow_rows or any(prover.blame[case] for case in cases))
@@ -209,16 +210,12 @@ class _Rounds:
                 return plan
         return None
 
-    def _can_split(self, key: CellKey) -> bool:
-        plan = self._graph.plans[key]
-        if key.column != NEXT or plan.implied or plan.draft:
-            return False
-        return len(self._graph.system.actions) > 1 and not self._builder.names_its_action(key)
-
     def _should_split(self, key: CellKey) -> bool:
         """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted."""
         is_useful = self._locate or self._graph.failures[key].is_cut_short
-        return is_useful and self._depth > Depth.GLANCE and self._can_split(key)
+        # A large row leaves out the rungs for sizes and operators.
+        is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
+        return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
     def _list_cases(self, row: CellKey) -> list[CellKey]:
         return [row._replace(column=column) for column in range(1, self._graph.stuttering_column)]
@@ -251,10 +248,9 @@ class _Rounds:
             return
         plan = replace(plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key))
         optional = frozenset(builder.scope.optional)
-        if builder.sizes.matter or not all(
-            mentions_sizes(f, self._graph.system) for f in optional - plan.assumptions
-        ):
-            plan = replace(plan, assumptions=optional)
+        if not builder.sizes.occur_in(builder.list_terms(key, plan)):
+            optional = frozenset(f for f in optional if not mentions_sizes(f, self._graph.system))
+        plan = replace(plan, assumptions=plan.assumptions | optional)
         yield plan
         if not self._should_split(key):
             yield from climb_ladder(OpenCell(builder, key, plan, failures[key].is_cut_short), self._depth)
@@ -361,7 +357,9 @@ class _Rounds:
             assert plan.effort is not None
             effort = MOST_PASSES if plan.effort == ALL_PASSES else plan.effort
             in_order = [formula for formula in self._builder.scope.optional if formula in added]
-            if needless := added.difference(find_needed_assumptions(first, in_order, effort, prover.trials)):
+            likely = {f for plans in prover.successes.values() for other in plans for f in other.assumptions}
+            needed = find_needed_assumptions(first, in_order, effort, prover.trials, likely)
+            if needless := added.difference(needed):
                 plan = self._graph.plans[key] = replace(
                     plan, assumptions=plan.assumptions - needless, effort=effort
                 )

@@ -224,11 +224,13 @@ class ProofScope:
         folded = self.name_symbols(
             facts.folded for facts in found if facts.folded and facts.folded not in needed
         )
-        hidden = (*folded, *self.name_symbols(self._outsiders))
+        hidden = (*folded, *self.name_symbols((*self._outsiders, *self.large_helpers)))
+        equations = [self._add_equation(s) for s in self.large_helpers if called(s, self._names) in folded]
+        cited = (fact for fact in proof.facts if fact not in equations)
         theorems = (facts.change if is_action else facts.value for facts in found)
         definitions = (*proof.definitions, *(name for facts in found for name in facts.definitions))
         return ByProof(
-            deduplicate((*proof.facts, *theorems)), deduplicate(n for n in definitions if n not in hidden)
+            deduplicate((*cited, *theorems)), deduplicate(n for n in definitions if n not in hidden)
         )
 
     @cached_property

@@ -32,10 +32,17 @@ class SizeFacts:
         }
         equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
         self._assumes_two: Final = any(Num(2) in t.args and mentions_sizes(t, system) for t in equations)
-        sizes = (formula for formula in system.assumed if any(list_counted_sets(formula, definitions)))
-        self.matter: Final = any(
-            mentions_sizes(t, system) for t in (system.init, system.next, *formulas.values(), *sizes)
-        )
+        self._assumes_sizes: Final = any(any(list_counted_sets(f, definitions)) for f in system.assumed)
+        self._formulas: Final = formulas
+        self.matter: Final = self.occur_in((system.init, system.next, *formulas.values()))
+
+    def occur_in(self, terms: Iterable[Term]) -> bool:
+        """Like ``matter``, for a step about these terms."""
+        return self._assumes_sizes or any(mentions_sizes(term, self._system) for term in terms)
+
+    def concern(self, conjunct: str) -> bool:
+        """Whether the conjunct itself is about sizes."""
+        return conjunct in self._formulas and _mentions_finite_sets(self._formulas[conjunct], self._system)
 
     def choose_first(
         self, key: CellKey, premises: Iterable[str] = (), are_selected: bool = True
@@ -45,7 +52,7 @@ class SizeFacts:
         if are_selected or self._with_operators:
             names.update(premises)
         facts: list[str] = []
-        if names & self._counting - self._with_operators:
+        if are_selected and names & self._counting - self._with_operators:
             facts += FIRST_FACTS
         if self._assumes_two and key.column != INIT:
             facts.append("TwoElements")
@@ -62,5 +69,8 @@ def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
 @lru_cache(512)  # each proposal asks for the same actions and assumptions
 def mentions_sizes(term: Term, system: TransitionSystem) -> bool:
     """Whether the term mentions cardinalities, finiteness or an operator whose facts may need it."""
-    names = {symbol.name for symbol in symbols_in(term, system.definitions)}
-    return not names.isdisjoint(("Cardinality", "IsFiniteSet")) or bool(find_uses(term, system))
+    return _mentions_finite_sets(term, system) or bool(find_uses(term, system))
+
+
+def _mentions_finite_sets(term: Term, system: TransitionSystem) -> bool:
+    return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols_in(term, system.definitions))

@@ -11,12 +11,14 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Final
 
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.search.engine.turns import suspend_checkpoints
+from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.paths import Path
-from tlaverify.search.infer.mining.selection import TRIES, Mine
+from tlaverify.search.infer.mining.selection import TRIES
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, extract_typing
@@ -114,16 +116,32 @@ class Shapes:
         self._only_domains: Final = only_domains
         first = _propose_domains if only_domains else _propose_candidates
         self._candidates = [candidate for path in paths for candidate in first(path)]
+        if not only_domains:
+            mine.splicer.splice([], read, TRIES // 2 if mine.is_quick else 2 * TRIES)
         self.is_complete = False
-        mine.splicer.splice([], read, 2 * TRIES)
+
+    def _allow_negatives(self, candidate: _Candidate) -> _Candidate:
+        """Whether a number that is computed from integers stays in Nat mostly depends on lemmas."""
+        system = self._problem.system
+        sources = get_dependencies(system).reach(variables_in(candidate.formula, system.definitions))
+        paths = [self.mine.paths.roots[variable] for variable in sources]
+        has_negatives = any(
+            builtin("Int") in subterms(c.formula) for c in self._candidates if c.path in paths
+        )
+        has_wider_type = candidate.formula in candidate.path.list_type_facts()[:-1]
+        return candidate.if_false[0] if has_negatives and has_wider_type else candidate
 
     def complete(self) -> None:
         """Weaken the candidates until they are proved.  Several goals may do this in turns."""
+        failures = 0
         while not self.is_complete:
+            rejected = len(self.unproved)
             with suspend_checkpoints():
                 if not self._weaken():
                     self._conclude()
-            checkpoint()
+            failures += len(self.unproved) > rejected
+            if failures > 1 and not self.is_complete:  # only failures take long, and one is common
+                checkpoint()
 
     def _weaken(self) -> bool:
         """Replace the candidates that fail.  Returns False if none does."""
@@ -134,6 +152,8 @@ class Shapes:
             copies = self._find_copies(false, candidates)
             self._candidates = _exchange(candidates, copies, lambda old: old.if_unproved)
             return True
+        if self.mine.is_quick:
+            candidates = list(map(self._allow_negatives, candidates))
         facts = [candidate.formula for candidate in candidates]
         if self.unproved.isdisjoint(facts):
             self.unproved.update(find_unpreserved(self._model, self._problem, facts))
@@ -149,9 +169,12 @@ class Shapes:
         if self._only_domains:
             return
         for variable, path in self.mine.paths.roots.items():
+            types, is_quick = path.list_type_facts(), self.mine.is_quick
             if variable not in self.read:
-                self.demoted[variable] = [*path.list_type_facts(), *filter(None, [path.shape])]
-            elif (types := path.list_type_facts()) and set(types).isdisjoint(self.facts):
+                self.demoted[variable] = [*(types[-1:] if is_quick else types), *filter(None, [path.shape])]
+            elif is_quick and types[1:] and types[1] in self.facts and is_builtin(path.types[0], "SUBSET"):
+                self.demoted[variable] = types[:1]  # splicing seldom invents the element that calls for it
+            elif types and set(types).isdisjoint(self.facts):
                 self.demoted[variable] = types[-1:]
                 if not self.unproved.isdisjoint(types):
                     self.unproved.update(types)
@@ -173,8 +196,11 @@ class Shapes:
         """The candidates that are false in a reachable state, or after a step from a spliced one."""
         if false := [c for c in candidates if not self.mine.is_true(c.formula)]:
             return false
+        if self._only_domains:  # steps seldom change them, so the prover is quicker
+            return []
         splicer = self.mine.splicer
         states = splicer.select_satisfying([c.formula for c in candidates])
+        states = states[-TRIES // 2 :] if self.mine.is_quick else states
         return [
             c
             for c in candidates

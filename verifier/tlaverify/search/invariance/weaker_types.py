@@ -29,8 +29,16 @@ from tlaverify.search.invariance.proof import GraphView, InvariantProof
 def find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term]) -> list[Term]:
     """Some facts that keep the conjunction of all from being inductive; none if it is proved inductive."""
     whole, system = conjunction(facts), problem.system
+    stated = extract_typing(system, whole, "")  # the facts about operators need the types
     related = problem.related or (problem.goal,)  # they determine the large helpers
-    problem = replace(problem, goal=whole, typing=Typing({}, whole), plain=None, steps=(), related=related)
+    problem = replace(
+        problem,
+        goal=whole,
+        typing=Typing(stated.types if stated else {}, whole),
+        plain=None,
+        steps=(),
+        related=related,
+    )
     failed = model.propose(problem).find_failure(Depth.BRIEF, locate=True)
     if failed is None:
         return []

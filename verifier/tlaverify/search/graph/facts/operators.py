@@ -8,27 +8,14 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import beta, replace_terms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Lambda,
-    Level,
-    Num,
-    Term,
-    builtin,
-    conjunction,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, conjunction, negation, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.graph.facts.choices import guess_choice_facts
 from tlaverify.search.graph.facts.folds import guess_fold_facts
 from tlaverify.search.graph.facts.sums import write_sum_facts
 from tlaverify.search.graph.facts.writer import FactWriter, OperatorFacts
-from tlaverify.search.infer.grammar.choices import ChoiceOperator, choose_extremum, find_choices
+from tlaverify.search.infer.grammar.choices import ChoiceOperator, find_choices
 from tlaverify.search.infer.grammar.equations import find_cardinality, is_known_finite
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.folds import FoldCall, find_folds
@@ -81,7 +68,7 @@ def guess_facts(
     if isinstance(use, Bind):
         yield _write_count_facts(writer, use)
     elif isinstance(use, ChoiceOperator):
-        yield from _guess_choice_facts(writer, use, holds)
+        yield from guess_choice_facts(writer, use, holds)
     else:
         has_fixed_step = not variables_in(use.step, problem.system.definitions)
         if has_fixed_step:
@@ -90,66 +77,6 @@ def guess_facts(
             yield write_sum_facts(writer, use, use.summand)
         if not has_fixed_step:
             yield from guess_fold_facts(writer, use, holds)
-
-
-def _guess_choice_facts(
-    writer: FactWriter, choice: ChoiceOperator, holds: Callable[[Term], bool]
-) -> Iterator[OperatorFacts]:
-    """That the CHOOSE has a witness if it has a candidate, because the least or the greatest one is."""
-    system = writer.problem.system
-    for measure, least in choice.list_orders(system.definitions):
-        extremum = choose_extremum(choice.candidates, measure, least)
-        if holds(builtin("=>", choice.has_candidate, choice.accepts(extremum))):
-            break
-    else:
-        return
-    candidates, best, operator = writer.refer("T"), writer.refer("x"), writer.operator
-    extremum = choose_extremum(candidates, measure, least)
-    words: dict[str, Term | str] = {
-        "CANDIDATES": choice.candidates,
-        "EXTREMUM": extremum,
-        "MEASURE": beta(measure, (writer.refer("i"),)),
-        "IS_EXTREME": instantiate(extremum, [best]),
-        "IS_WITNESS": replace_terms(choice.accepts(best), {choice.candidates: candidates}),
-        "HAS_WITNESS": replace_terms(choice.accepts(choice.site.term), {choice.candidates: candidates}),
-    }
-    # Nothing would say that a folded operator of the state keeps its value in a step.
-    folded = operator if operator is not None and operator.level is Level.CONSTANT else None
-    for given, limit, bounded in _list_bounds(writer, choice, measure, least):
-        claim = choice.accepts(choice.site.term)
-        yield writer.write(
-            "choice",
-            [*given, choice.has_candidate],
-            claim,
-            words | {"LIMIT": limit, "BOUNDED": bounded},
-            rules={},
-            folded=folded,
-        )
-
-
-def _list_bounds(
-    writer: FactWriter, choice: ChoiceOperator, measure: Lambda, least: bool
-) -> Iterator[tuple[list[Term], Term, Term]]:
-    """Reasons why the extremum of the set T exists, each after its hypotheses and its limit n."""
-    candidates, element = writer.refer("T"), fresh("e")
-    each, number = [Bound(element, candidates)], beta(measure, (ref(element),))
-    types, system = writer.list_hypotheses([choice.site.term]), writer.problem.system
-    is_finite, has_finite_sets = Apply(IS_FINITE, (candidates,)), find_cardinality(system) is not None
-    is_filtered = not least and choice.list_limits(system.definitions, ())
-    limits = [
-        (types, upper, forall(each, builtin("<=", number, writer.refer("n"))))
-        for upper in choice.list_limits(system.definitions, types)
-    ]
-    if is_filtered:
-        yield limits.pop(0)
-    if has_finite_sets:
-        yield writer.list_hypotheses([choice.site.term], finite=True), Num(0), is_finite
-    if least:
-        yield types, Num(0), forall(each, builtin("\\in", number, builtin("Nat")))
-    else:
-        yield from limits
-    if has_finite_sets:
-        yield [*types, Apply(IS_FINITE, (choice.source,))], Num(0), is_finite
 
 
 def _write_count_facts(writer: FactWriter, counted: Bind) -> OperatorFacts:

@@ -105,6 +105,9 @@ class FactWriter:
         )
         return text if is_closed else f"({text})"
 
+    def name_symbol(self, symbol: Symbol) -> str:
+        return called(symbol, self._scope_names)
+
     def list_definitions(self, terms: Iterable[Term], folded: Symbol | None = None) -> list[str]:
         """The definitions under the terms, except the folded one and those that have axioms."""
         every = self.problem.system.definitions.items()
@@ -153,6 +156,7 @@ class FactWriter:
         texts["GIVEN"] = ", ".join([*declared, *map(self.print, given)]) or "TRUE"
         texts["CLAIM"] = self.print(claim)
         texts["HELPERS"] = ", ".join(helpers)
+        texts["UNFOLDED_SETS"] = texts.get("UNFOLDED_SETS") or texts["HELPERS"]
         texts.setdefault("STEP_DEFINITIONS", f"DEF {texts['HELPERS']}")
         texts["Recursion"] = ", ".join(self.list_definitions([self.site.term]) or helpers)
         units = [

@@ -251,7 +251,11 @@ def _state_clause(cube: _Cube) -> Term:
 class ClauseMiner:
     """Finds clauses that are true in the evidence, and in the states of further ``tests``."""
 
-    def __init__(self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks]) -> None:
+    def __init__(
+        self, vocabulary: LiteralSet, evidence: Sequence[Walks], tests: Sequence[Walks], only_simple: bool
+    ) -> None:
+        """``only_simple``: whether to leave out the scopes that join several paths."""
+        self._only_simple = only_simple
         self._vocabulary, self._evidence, self._tests = vocabulary, evidence, tests
         self._tables: dict[Scope, _Table] = {}
 
@@ -295,7 +299,7 @@ class ClauseMiner:
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
         simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
-        others = [scope for scope in scopes if scope not in simple]
+        others = [scope for scope in scopes if scope not in simple and not self._only_simple]
         return [(1, simple), (2, simple), (1, others), (2, others), (3, simple), (3, others)]
 
     def _confirm(

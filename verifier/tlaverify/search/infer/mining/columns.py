@@ -43,7 +43,7 @@ class TermColumns:
         self.every: Final = (1 << len(self._rows)) - 1
         self._columns: Final[dict[Term, Column]] = {}
         self._conditions: Final[dict[Term, Term]] = {}
-        """For a lookup in a table whose domain changes: that the key is in the domain."""
+        """For a lookup that may fail: that the key is in the domain."""
         self.paths: Final = [path for path in paths if set(path.scope) <= set(scope)]
         self.others: Final = [
             path for path in paths if len(set(path.scope) - set(scope)) == 1 and path.scope[-1] not in scope
@@ -156,6 +156,6 @@ class TermColumns:
                     continue
                 if self.find_true_rows(inside := builtin("\\in", key, index.domain)):
                     lookup = substitute(path.term, {index.symbol: key})
-                    if not self.is_constant(index.domain):
+                    if not self.is_constant(index.domain) or self.find_true_rows(inside) != self.every:
                         self._conditions[lookup] = inside
                     yield lookup

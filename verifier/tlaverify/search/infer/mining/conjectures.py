@@ -88,11 +88,15 @@ class Conjectures:
         return [law for scope in self._scopes for law in scope.list_laws()]
 
     @cached_property
+    def unguarded(self) -> list[Term]:
+        return [formula for scope in self._scopes for formula in scope.list_unguarded()]
+
+    @cached_property
     def variables(self) -> dict[Term, set[Symbol]]:
         """All conjectures, each with the variables that it reads."""
         choices = find_choices((*self._goals, self._system.next), self._system)
         found = [*self.laws, *(choice.site.close(choice.has_candidate) for choice in choices)]
-        found += (formula for scope in self._scopes for formula in scope.list_unguarded())
+        found += self.unguarded
         found += (formula for goal in self._goals for formula in self._widen_labels(goal))
         found += (formula for scope in self._scopes for formula in scope.list_guarded())
         return {formula: set(variables_in(formula, self._system.definitions)) for formula in found}
@@ -173,6 +177,18 @@ class _ScopeConjectures:
             if atom.rows == table.every and table.is_own(atom.formula):
                 yield close(table.scope, atom.formula)
         yield from self._list_unique_keys()
+        yield from self._list_leads()
+
+    def _list_leads(self) -> Iterator[Term]:
+        """``version <= updates + 30``: one counter never grows faster than another."""
+        table = self._table
+        counters = [n for n in self._numbers if table.is_total(n) and not table.is_constant(n)]
+        for slow, fast in permutations([] if table.scope else counters[:_MAX_OPERANDS], 2):
+            starts = [min(v for v in table[side] if isinstance(v, int)) for side in (slow, fast)]
+            lead = starts[0] - starts[1]
+            limit = builtin("+", fast, Num(lead)) if lead > 0 else fast
+            if self._compare("<=", slow, limit)[0] == table.every:
+                yield builtin("<=", slow, limit)
 
     def list_guarded(self) -> Iterator[Term]:
         table = self._table
@@ -196,12 +212,16 @@ class _ScopeConjectures:
     def _atoms(self) -> list[_Atom]:
         formulas = [*self._list_prefixes(), *self._list_witnesses(), *self._tests]
         formulas += map(negation, self._tests)
-        return [
+        atoms = [
             *self._list_equalities(),
             *self._list_label_sets(),
             *self._list_bounds(),
             *map(self._evaluate, formulas),
         ]
+        # ``s = <<>>`` says the same as these, and needs no type.
+        lengths = [builtin("Len", sequence) for sequence in self._table.sequences]
+        clumsy = {builtin(relation, length, Num(0)) for length in lengths for relation in ("=", "<=")}
+        return [atom for atom in atoms if atom.formula not in clumsy]
 
     @cached_property
     def _tests(self) -> list[Term]:

@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cached_property
-from itertools import cycle, islice
+from itertools import chain, cycle, islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import Operation, charge, checkpoint
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.meter import checkpoint
+from tlaverify.kernel.term import Apply, Symbol, Term, ref
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import get_seconds_spent
-from tlaverify.search.infer.mining.clauses import ClauseMiner
-from tlaverify.search.infer.mining.conjectures import Conjectures
-from tlaverify.search.infer.mining.counters import sum_counters
-from tlaverify.search.infer.mining.literals import LiteralSet
-from tlaverify.search.infer.mining.paths import Paths
-from tlaverify.search.infer.mining.splicing import Spliced, Splicer
-from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.mining.mine import GROUP, Mine, split_universal, spread
+from tlaverify.search.infer.mining.splicing import Spliced
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.problem.counting import list_counted_sets
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 
 TRIES: Final = 600
@@ -25,6 +22,10 @@ TRIES: Final = 600
 
 With fewer, the slower prover must find the rare counterexamples.
 """
+_MAX_QUICK_TRIALS: Final = 3
+"""An action seldom breaks a conjunct for three reasons, so such lemmas mostly fit by chance."""
+_MAX_BOUNDS: Final = 8
+"""Each costs the prover a row, whether the goal needs it or not."""
 _MAX_LEMMAS: Final = 16
 _MAX_ROUNDS: Final = 20
 """A selection that needs more lemmas or rounds is probably enumerating special cases."""
@@ -34,18 +35,11 @@ _MAX_DROPPED: Final = 5
 """After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _MAX_SUPPORT: Final = 5
 """A mined lemma that needs more lemmas than this is usually false in a state that no walk has reached."""
-_GROUP: Final = 20
-"""The number of counterexamples against which candidates are compared.
-
-Against a single one, many clauses fit by chance.
-"""
 _MAX_TRIALS: Final = 5
 """The lemmas that are tried in a row against the counterexamples of one action.
 
 Each needs new spliced states.
 """
-_NODES_PER_CONJECTURE: Final = 10
-"""The average cost of compiling a conjecture and testing it in a few states."""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good.
 
@@ -53,80 +47,15 @@ The counterexamples are only a sample.
 """
 
 
-class Mine:
-    """What the searches for all goals of a system share.
-
-    goals    the properties of the model.
-    written  candidates from the user: hints, the other invariants, and the module's predicates.
-    larger   walks with larger constants, the largest last.  They only test candidates.
-    """
-
-    def __init__(
-        self,
-        evidence: Sequence[Walks],
-        goals: Sequence[Term],
-        written: Sequence[Term],
-        larger: Sequence[Walks],
-    ) -> None:
-        self.evidence: Final = evidence
-        self.system: Final = evidence[0].instance.system
-        self.paths: Final = Paths(evidence)
-        self.splicer: Final = Splicer(evidence)
-        self._goals, self._written, self._larger = goals, written, larger
-
-    def is_true(self, formula: Term) -> bool:
-        """Whether the formula is true in all known reachable states."""
-        return all(walks.find_counterexample(formula) is None for walks in self.evidence)
-
-    @cached_property
-    def written(self) -> list[Term]:
-        return [
-            f
-            for f in self._written
-            if self.is_true(f) and all(w.find_counterexample(f) is None for w in self._larger)
-        ]
-
-    @cached_property
-    def conjectures(self) -> Conjectures:
-        return Conjectures(self.paths, self.evidence, self._goals)
-
-    def find_conjectures(
-        self, states: Sequence[Spliced], variables: set[Symbol], banned: set[Term]
-    ) -> list[Term]:
-        """True conjectures about these variables that exclude most of the states, the best first."""
-        # Each instance compiles a formula anew, so a few states of one instance sift the many conjectures.
-        few = _spread([spliced for spliced in states if spliced.walks is states[0].walks])
-        counts: dict[Term, int] = {}
-        for formula, read in self.conjectures.variables.items():
-            if (
-                read <= variables
-                and formula not in banned
-                and self.splicer.select_satisfying([formula], few) != few
-            ):
-                counts[formula] = len(states) - len(self.splicer.select_satisfying([formula], states))
-        charge(Operation.LEARNER_NODE, _NODES_PER_CONJECTURE * len(self.conjectures.variables))
-        ranked = sorted(counts, key=lambda formula: -counts[formula])
-        tests = (*self.evidence, *self._larger[:2])
-        return list(
-            islice((f for f in ranked if all(w.find_counterexample(f) is None for w in tests)), _MAX_TRIALS)
-        )
-
-    @cached_property
-    def clauses(self) -> ClauseMiner:
-        vocabulary = LiteralSet(self.paths, self.evidence, self._goals, sum_counters(self.paths))
-        # In the largest instance, a quantifier over pairs takes too long.
-        tests = [*(walks.walk_further() for walks in self.evidence), *self._larger[:2]]
-        return ClauseMiner(vocabulary, self.evidence, tests)
-
-
 class FactSelection:
     """The lemmas for one goal.
 
     known    formulas that are proved, and that each step may assume.
-    proved   the lemmas of other goals' proofs, a list that may grow.  The search prefers them.
+    list_proved  returns the lemmas that other goals have proved so far.  The search prefers them.
     types    for some variables, ever weaker types.  A conjunct needs one for each variable that it depends
              on.
     support  for the goal and each lemma, the lemmas that were added for its sake.
+    spare    lemmas that no counterexample has called for.  They are dropped as soon as they fail.
     banned   formulas that must not become lemmas.
     with_clauses  whether to search for clauses if no conjecture fits.  Without that, a failure is quick.
     """
@@ -137,18 +66,22 @@ class FactSelection:
         goal: Term,
         known: Sequence[Term],
         types: Mapping[Symbol, Sequence[Term]],
-        proved: Sequence[Term],
+        list_proved: Callable[[], Sequence[Term]],
         *,
         with_clauses: bool = True,
     ) -> None:
         self.with_clauses: Final = with_clauses
+        self.is_quick: Final = mine.is_quick and with_clauses
+        self._is_guessing = False
+        """Whether the last lemmas that were added have left counterexamples."""
         self.seconds = _MAX_SECONDS
         self.is_late = False
-        """Whether ``complete`` has last failed because it took more than ``seconds``.  It can then go on."""
+        """Whether ``complete`` has last failed because of ``seconds`` or of a setback.  It can then go on."""
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
-        self.proved: Final = proved
+        self._list_proved = list_proved
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
         self.banned: Final = {goal}
+        self.spare: Final[set[Term]] = set()
         self._witnesses: list[Spliced] = []
         """The counterexamples for which lemmas were added.  The pool may have forgotten them."""
         self._spliced: set[Term] = set()
@@ -156,6 +89,10 @@ class FactSelection:
         self._rounds = self._dropped = 0
         self._required: set[Term] = set()
         """The lemmas that were added after a failure of the prover."""
+
+    @property
+    def proved(self) -> Sequence[Term]:
+        return self._list_proved()
 
     @property
     def lemmas(self) -> list[Term]:
@@ -169,6 +106,9 @@ class FactSelection:
     def _list_types(self, target: Term) -> Iterator[Term]:
         system = self._mine.system
         needed = get_dependencies(system).reach(variables_in(target, system.definitions))
+        for counted in list_counted_sets(target, system.definitions) if self.is_quick else ():
+            if counted in [*map(ref, system.variables)]:  # no counterexample can show that it must be finite
+                yield Apply(IS_FINITE, (counted,))
         for variable, types in self._types.items():
             if variable in needed:
                 allowed = [type_ for type_ in types if type_ not in self.banned]
@@ -180,6 +120,18 @@ class FactSelection:
         own = set(variables_in(target, definitions))
         unused = (x for x in self.proved if x not in lemmas and x not in self.banned)
         return [x for x in unused if not own.isdisjoint(variables_in(x, definitions))]
+
+    def add_bounds(self, action: int | None) -> None:
+        """Add bounds that need no lemma.  The counterexamples that call for them may lie beyond all walks."""
+        mine, goal, definitions = self._mine, self._goal, self._mine.system.definitions
+        causes = mine.splicer.find_causes(goal, [] if action is None else [action])
+        known = {*self.banned, *self.lemmas, *chain(*map(split_universal, all_conjuncts(goal, definitions)))}
+        related = (
+            b for b in mine.bounds if b not in known and causes.issuperset(variables_in(b, definitions))
+        )
+        new = list(islice(filter(self._is_inductive, related), _MAX_BOUNDS))
+        self.spare.update(new)
+        self.require(goal, new)
 
     def require(self, target: Term, lemmas: Sequence[Term]) -> None:
         """Add lemmas that the prover may need, although no counterexample calls for them."""
@@ -197,17 +149,21 @@ class FactSelection:
     def complete(self) -> bool:
         """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
         deadline = get_seconds_spent() + self.seconds
-        self.is_late = False
+        self.is_late = self._is_guessing = False
         while (failure := next(self._list_failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
-            if get_seconds_spent() > deadline:
+            if get_seconds_spent() > deadline or self._is_guessing:
                 self.is_late = True
                 return False
-            if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
+            if (
+                self._rounds > _MAX_ROUNDS
+                or len({*self.lemmas} - self.spare - {*self.proved}) > _MAX_LEMMAS
+                or self._dropped > _MAX_DROPPED
+            ):
                 return False
             target = failure[0]
-            is_hopeless = (
+            is_hopeless = target in self.spare or (
                 target not in (self._goal, *self._known, *self._mine.written)
                 and len(self.support.get(target, ())) >= _MAX_SUPPORT
             )
@@ -219,14 +175,15 @@ class FactSelection:
     def drop(self, lemma: Term) -> bool:
         """Ban a lemma.  Returns False if it is the goal, or if all steps assume it."""
         self.banned.add(lemma)
-        self._dropped += 1
+        if lemma not in self.spare:
+            self._dropped += 1
         return lemma != self._goal and lemma not in self._known
 
     def strengthen(self, target: Term, action: int | None) -> bool:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
         if self._strengthen(target, action):
             return True
-        if not self.with_clauses:
+        if self._mine.is_quick:
             return False
         if target == self._goal:  # it cannot be dropped, so it is worth more tries
             # Each try draws new states; two of them splice a state with itself.
@@ -253,7 +210,7 @@ class FactSelection:
             splicer.splice(
                 self._invariant,
                 splicer.find_causes(target, [number]),
-                (5 if self.with_clauses else 2) * TRIES,
+                (2 if self._mine.is_quick else 5) * TRIES,
                 repeat=repeat,
             )
             states = splicer.select_satisfying(self._invariant)
@@ -294,10 +251,18 @@ class FactSelection:
         excludes those makes it unnecessary.  So it is gone before the search tries to make it inductive.
         """
         splicer, invariant = self._mine.splicer, self._invariant
+        known = self._mine.remedies.get((target, action), [])
+        if self.is_quick and self.banned.isdisjoint(known) and not splicer.select_satisfying(known, found):
+            self._witnesses += spread(found)
+            self.support.setdefault(target, []).extend(known)
+            return True
         causes = splicer.find_causes(target, [action])
         chosen: list[Term] = []
         seen: list[Spliced] = []
-        while found and len(chosen) < _MAX_TRIALS:
+        deadline = get_seconds_spent() + self.seconds / 2  # one search for a clause can take seconds
+        while found and len(chosen) < (_MAX_QUICK_TRIALS if self.is_quick else _MAX_TRIALS):
+            if get_seconds_spent() > deadline:
+                break
             group = self._vary_counterexamples(target, action, found, [*chosen, *invariant])
             seen += group
             if (lemma := self._choose_best(group, seen, causes)) is None:
@@ -312,6 +277,8 @@ class FactSelection:
             if splicer.select_satisfying(others, seen) == splicer.select_satisfying(chosen, seen):
                 chosen = others
         self._witnesses += seen
+        self._is_guessing = self.is_quick and bool(found)
+        self._mine.remedies[target, action] = chosen
         self.support.setdefault(target, []).extend(chosen)
         return bool(chosen)
 
@@ -326,12 +293,19 @@ class FactSelection:
         counts = count([*self.proved, *mine.written]) if self._assumed else {}
         states = [(spliced.walks, spliced.state) for spliced in group]
 
+        if self.is_quick:  # the first state's instance compiles all conjectures, so prefer the same one
+            order = {walks: number for number, walks in enumerate(mine.evidence, 1)}
+            group = sorted(group, key=lambda spliced: -order.get(spliced.walks, 0))
+
         def has_perfect_lemma() -> bool:
             return any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items())
 
+        def is_content() -> bool:
+            return len(group) in counts.values() if self.is_quick else has_perfect_lemma()
+
         if not has_perfect_lemma():
             counts |= count(mine.find_conjectures(group, causes, self.banned))
-        if self.with_clauses and not has_perfect_lemma():
+        if self.with_clauses and not is_content():
             counts |= count(
                 [
                     *mine.clauses.find_excluding(states, causes, self.banned),
@@ -368,8 +342,8 @@ class FactSelection:
 
         A lemma excludes them only for a reason.
         """
-        kept = _spread(found)
-        starts = islice(cycle(kept), _GROUP - len(kept))
+        kept = spread(found)
+        starts = islice(cycle(kept), GROUP - len(kept))
         return kept + [self._mine.splicer.vary(start, invariant, target, action) for start in starts]
 
     def _is_inductive(self, lemma: Term) -> bool:
@@ -377,7 +351,8 @@ class FactSelection:
         if lemma in self.proved:
             return True
         splicer = self._mine.splicer
-        states = splicer.select_satisfying([lemma, *self._invariant])
+        pool = splicer.select_satisfying(self._invariant)
+        states = splicer.select_satisfying([lemma], pool[-TRIES:] if self.is_quick else pool)
         return not any(splicer.find_counterexamples(lemma, states, n) for n in splicer.list_actions_on(lemma))
 
     def _prune(self) -> None:
@@ -398,9 +373,3 @@ class FactSelection:
 def _list_leaders(counts: Mapping[Term, int]) -> list[Term]:
     """The candidates that exclude about as many states as the best one."""
     return [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * max(counts.values())]
-
-
-def _spread(states: list[Spliced]) -> list[Spliced]:
-    """At most half a group of the states, evenly spaced."""
-    size = _GROUP // 2
-    return states[:: len(states) // size or 1][:size]

@@ -26,6 +26,10 @@ A model with costly actions would leave the prover no budget.
 """
 _MAX_CHANGES: Final = 30
 """The random changes that are tried on a counterexample.  Each evaluates the invariant again."""
+_LIMITS: Final = range(4, 100)
+"""Walks reach smaller numbers anyway, and an action may build a value as large as a number."""
+_LIMIT_CHANCE: Final = 0.25
+"""Most limits concern another variable, so most changes stay near the reachable values."""
 _MAX_POOL: Final = 2_500
 """Older states leave the pool, because each new lemma is evaluated in all of it."""
 _MAX_SUCCESSORS: Final = 25
@@ -70,7 +74,9 @@ class Spliced:
 class Splicer:
     """A growing pool of spliced states, which the searches for all goals of a system share."""
 
-    def __init__(self, evidence: Sequence[Walks]) -> None:
+    def __init__(self, evidence: Sequence[Walks], limits: Sequence[int] = ()) -> None:
+        """``limits`` are numbers at which the goals may break, although no walk comes near them."""
+        self._limits = [limit for limit in limits if limit in _LIMITS]
         self._evidence = evidence
         self._system = evidence[0].instance.system
         self._dependencies = get_dependencies(self._system)
@@ -179,6 +185,8 @@ class Splicer:
         """Replace a random part of the value by a corresponding part of the donor."""
         chance = self._chance
         if isinstance(value, int) and isinstance(donor, int):
+            if self._limits and chance.random() < _LIMIT_CHANCE:
+                return chance.choice(self._limits) + chance.choice((-1, 0, 1))
             return chance.choice((donor, donor, value + 1, value - 1))
         if chance.random() < _CHANCE_OF_WHOLE_VALUE:
             return donor
@@ -219,11 +227,12 @@ class Splicer:
         undefined  whether a state counts in which the action cannot be evaluated.
         """
         key, found = (self._number(target), action), []
+        tests = {walks: walks.test(target) for walks in dict.fromkeys(spliced.walks for spliced in states)}
         for spliced in states:
             following = self._list_successors(spliced, action)
             if following is not None and key not in spliced.breaks:
                 charge(Operation.LEARNER_NODE, 1 + len(following) // _STATES_PER_NODE)
-                spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
+                spliced.breaks[key] = not all(map(tests[spliced.walks], following))
             if undefined if following is None else spliced.breaks[key]:
                 found.append(spliced)
         return found

@@ -12,7 +12,7 @@ from typing import Any, Final
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
 from tlaverify.kernel.rewrite import children, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term
 from tlaverify.models.evaluate.reach import Reach
@@ -58,6 +58,8 @@ They differ, so that no lemma equates two sizes by chance.
 """
 _LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
+_BRIEF_SHARE: Final = 0.1
+"""Most bugs that depend on a size show in the first few walks."""
 _NUMERALS: Final = range(13, 20_000)
 """``_LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
 _ROUNDS: Final = 8
@@ -93,11 +95,11 @@ class Walks:
                 break
             self._walk_from(self._chance.choice(initial), end, depth)
 
-    def walk_further(self) -> Walks:
-        """Other walks in the same instance, with more states."""
+    def walk_further(self, share: float) -> Walks:
+        """Other walks in the same instance, with more states.  ``share`` multiplies the work."""
         walks = Walks(self.instance, seed=2)
         with suppress(*FAILURES):
-            walks.walk(_MANY_STATES)
+            walks.walk(int(share * _MANY_STATES), share * _SECONDS)
         return walks
 
     def _walk_from(self, state: State, end: float, depth: int) -> None:
@@ -226,28 +228,55 @@ def gather_evidence(problem: Problem, share: float = 1.0) -> list[Walks]:
     return [walks for walks in found if walks.states]
 
 
-def walk_larger_instances(problem: Problem) -> Iterator[Walks]:
-    """Walks with constants that are larger than those of most models."""
+def walk_larger_instances(problem: Problem, briefly: bool = False) -> Iterator[Walks]:
+    """Walks with constants that are larger than those of most models.  ``briefly``: only the largest."""
+    share = _BRIEF_SHARE if briefly else 1.0
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2)[0].constants.values()
         has_families = any(isinstance(c, frozenset) and not _is_flat(c) for c in constants)
         # A set of twelve elements has too many quorums.
-        for sets, numbers in _LARGER[:-1] if has_families else _LARGER:
+        sizes = _LARGER[:-1] if has_families else _LARGER
+        for sets, numbers in sizes[-1:] if briefly else sizes:
             with suppress(*FAILURES):
                 walks = Walks(_resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
-                walks.walk(_MANY_STATES, 2 * _SECONDS)
+                walks.walk(int(share * _MANY_STATES), share * 2 * _SECONDS)
                 yield walks
+
+
+def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
+    """Short walks in which one number of the model is 1, or one set of numbers lacks its least element."""
+    constants = problem.model.constants if problem.model else {}
+    used = symbols_in(
+        conjunction([problem.system.specification, *problem.related]), problem.system.definitions
+    )
+    for constant in (constant for constant in constants if constant in used):
+        value = constants[constant]
+        corner: Value = 1
+        if isinstance(value, frozenset) and len(value) > 1 and all(isinstance(e, int) for e in value):
+            corner = frozenset(ORDER.sorted(value)[1:])
+        elif not isinstance(value, int) or value <= 1:
+            continue
+        with suppress(*FAILURES):
+            instance = make_instance(problem, {**constants, constant: corner})
+            conditions(instance)  # raises NotExplored if an ASSUME is false
+            walks = Walks(instance)
+            walks.walk(_STATES, _BRIEF_SHARE * _SECONDS)
+            yield walks
+
+
+def list_numerals(texts: Sequence[Term], system: TransitionSystem) -> list[int]:
+    """The numerals and powers in the texts and their definitions, in ascending order."""
+    terms = (term for whole in reached(texts, system.own) for term in subterms(whole))
+    meaning = Interpretation(definitions=system.definitions)
+    values = (evaluate_term(t, meaning) for t in terms if isinstance(t, Num) or is_builtin(t, "^"))
+    return sorted({value for value in values if isinstance(value, int) and value < _NUMERALS.stop})
 
 
 def walk_to_numerals(problem: Problem) -> Iterator[Walks]:
     """Deep walks in which the numbers reach a large numeral of the module, as in ``counter % 256``."""
-    system, numerals = problem.system, set[int]()
-    for whole in reached([system.init, system.next, problem.goal, *problem.related], system.own):
-        for term in subterms(whole):
-            if isinstance(term, Num) or is_builtin(term, "^"):
-                value = evaluate_term(term, Interpretation(definitions=system.definitions))
-                if isinstance(value, int) and value in _NUMERALS:
-                    numerals.add(value)
+    system = problem.system
+    texts = [system.init, system.next, problem.goal, *problem.related]
+    numerals = [numeral for numeral in list_numerals(texts, system) if numeral in _NUMERALS]
     if not numerals:
         return
     with suppress(*FAILURES):
@@ -255,7 +284,7 @@ def walk_to_numerals(problem: Problem) -> Iterator[Walks]:
         numbers = [constant for constant, value in small.items() if isinstance(value, int)]
         # One at a time comes first, because another number may be that of the processes.
         groups = dict.fromkeys([*((constant,) for constant in numbers), tuple(numbers)] if numbers else [])
-        for numeral, group, beyond in product(sorted(numerals), groups, (0, 1)):
+        for numeral, group, beyond in product(numerals, groups, (0, 1)):
             if numeral ** _count_dimensions(system, group) >= _NUMERALS.stop:
                 continue  # no budget can interrupt the building of a single value
             with suppress(*FAILURES):

@@ -11,6 +11,7 @@ from itertools import pairwise, permutations
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Boolean, Value
@@ -63,13 +64,13 @@ class ModelConstants:
     def propose_types(self, with_switches: bool) -> tuple[Term, ...]:
         """The assumptions with which every search begins.  Raises NotExplored.
 
-        with_switches  whether to fix the Booleans, too.  A string is more often a name than a mode.
+        with_switches  whether to fix the Booleans, too, and the strings that an ASSUME lists as modes.
         """
         if not isinstance(self._system, SystemWithExamples):
             return ()
         from_values = tuple(generalise_constants(self._system, self._checks))
         if with_switches:
-            from_values += self.admit(self._fix_values(with_strings=False))
+            from_values += self.admit(self._fix_values(with_names=False))
         from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
         return tuple(dict.fromkeys((*from_values, *self.admit(from_types))))
 
@@ -102,9 +103,10 @@ class ModelConstants:
                 return excluding
         return ()
 
-    def _fix_values(self, with_strings: bool = True) -> Iterator[Term]:
+    def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
+        listed = {term for formula in self._system.assumed for term in subterms(formula)}
         for constant, value in self._values.items():
-            if isinstance(value, str) and with_strings:
+            if isinstance(value, str) and (with_names or Str(value) in listed):
                 yield builtin("=", ref(constant), Str(value))
             elif isinstance(value, Boolean):
                 yield builtin("=", ref(constant), builtin("TRUE" if value.value else "FALSE"))

@@ -29,6 +29,7 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 INDICES: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 """The set of all indices of sequences."""
+_SETS_OF_NATURALS: Final = builtin("SUBSET", builtin("Nat"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +93,8 @@ def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, s
     found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
         return builtin("Int")
+    if to_int and not sets and type_ == _SETS_OF_NATURALS:
+        return builtin("SUBSET", builtin("Int"))
     if is_builtin(found, ".."):
         below = any(is_builtin_of(t, ("-", "-.")) for t in subterms(found.args[0]))
         return builtin("Int" if below or to_int else "Nat")

@@ -29,6 +29,11 @@ from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inferen
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages.conjectured import try_conjectures, try_conjectures_first
 from tlaverify.search.invariance.stages.mined import refute_at_numerals, try_mining, try_mining_first
+from tlaverify.search.invariance.stages.quick_mining import (
+    refute_with_unusual_constants,
+    try_own_domains,
+    try_quick_mining,
+)
 from tlaverify.search.invariance.stages.sources import try_proposed_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
@@ -88,8 +93,11 @@ def _learn_or_mine(run: InferenceRun) -> Inference | None:
 
 STAGES: Final = (
     Stage("no-lemmas", try_without_lemmas),
-    Stage("constants-from-numerals", refute_at_numerals, for_steps=False),
     Stage("proposed-lemmas", try_proposed_lemmas),
+    Stage("unusual-constants", refute_with_unusual_constants, for_steps=False),
+    Stage("own-domains", try_own_domains, for_steps=False),
+    Stage("quick-mining", try_quick_mining, for_steps=False),
+    Stage("constants-from-numerals", refute_at_numerals, for_steps=False),
     Stage("conjectures", try_conjectures_first, for_steps=False),
     Stage("early-mining", try_mining_first, for_steps=False),  # if circuits would be large (ADR 055)
     Stage("fewer-types", try_fewer_types),

@@ -6,15 +6,16 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Apply, Term, conjunction
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.learn.strategy import STRATEGIES
-from tlaverify.search.infer.mining.selection import FactSelection, Mine
+from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.folds import find_folds
@@ -25,8 +26,6 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SELECTION_SECONDS: Final = (1.0, 3.0)
 """The nominal seconds for a selection in each round.  One or two lemmas fit into the first."""
-_MANY_GOALS: Final = 5
-"""A learner takes about two seconds for each goal, while all goals share the conjectures."""
 _MAX_WASTE: Final = 4.0
 """After so many nominal seconds without a proof, no goal of the model gets a second round."""
 
@@ -34,15 +33,17 @@ _MAX_WASTE: Final = 4.0
 def try_conjectures_first(run: InferenceRun) -> Synthesised | None:
     """Go before the learners if these would be slow.  Otherwise they are as fast, and miss nothing."""
     problem, system = run.problem, run.problem.system
+    if run.mines_quickly:
+        return None  # that stage has the conjectures, too
     with suppress(NotExplored):
-        is_consensus = len(problem.related) < _MANY_GOALS and STRATEGIES["quorum-sequences"].applies(problem)
+        is_consensus = not run.has_many_goals and STRATEGIES["quorum-sequences"].applies(problem)
         if is_consensus or has_own_lemmas(run):
             return None  # each has a stage of its own
-    if run.is_large or len(problem.related) >= _MANY_GOALS:
+    if run.is_large or (run.has_many_goals and run.has_arithmetic):
         return try_conjectures(run)
     if any(find_uses(text, system) for text in (problem.searched, system.next)):
         return try_conjectures(run)
-    if not _has_arithmetic(problem):
+    if not run.has_arithmetic:
         return None
     pause(Cost.WRITTEN)
     mine = run.find_quick_mine()
@@ -64,7 +65,7 @@ def try_conjectures(run: InferenceRun) -> Synthesised | None:
         walks.check(problem.goal)
     if types in shared.unproved or not mine.is_true(goal) or not mine.is_true(types):
         return None
-    selection = FactSelection(mine, goal, [types], {}, shared.proved.statements, with_clauses=False)
+    selection = FactSelection(mine, goal, [types], {}, lambda: shared.proved.statements, with_clauses=False)
     selection.require(goal, [*_list_witnesses(problem, mine), *_list_finite_sets(problem, mine)])
     if problem.typing.open and types != goal:
         selection.require(goal, [types])
@@ -97,7 +98,7 @@ def _choose_types(run: InferenceRun) -> Problem:
     if typing.formula not in shared.open_types or shared.proved.find(typing.formula):
         return replace(problem, typing=typing)
     wider = widen_types(problem, sets=True).typing
-    if run.is_large or len(problem.related) < _MANY_GOALS:
+    if run.is_large or not run.has_many_goals:
         wider = wider.restrict(
             get_dependencies(system).reach(variables_in(problem.searched, system.definitions))
         )
@@ -107,16 +108,12 @@ def _choose_types(run: InferenceRun) -> Problem:
 def _list_witnesses(problem: Problem, mine: Mine) -> list[Term]:
     """That each CHOOSE has a candidate.  Splicing skips a state without one, but the prover considers it."""
     choices = find_choices((problem.searched, problem.system.next), problem.system)
-    claims = (choice.site.close(choice.has_candidate) for choice in choices)
+    claims = (
+        choice.site.close(choice.has_candidate) for choice in choices if not is_builtin(choice.source, "{}")
+    )
     return [
         claim for claim in claims if variables_in(claim, problem.system.definitions) and mine.is_true(claim)
     ]
-
-
-def _has_arithmetic(problem: Problem) -> bool:
-    """Whether the specification computes with numbers or sequences."""
-    used = symbols_in(problem.system.next, problem.system.own)
-    return any(symbol.name in ("+", "-", "Append", "\\o") for symbol in used)
 
 
 def _list_finite_sets(problem: Problem, mine: Mine) -> list[Term]:

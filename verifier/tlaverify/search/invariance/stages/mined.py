@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Level, Term, conjunction
+from tlaverify.kernel.term import Level, Symbol, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.cells import INIT, NEXT, CellKey
 from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
-from tlaverify.search.infer.mining.selection import FactSelection, Mine
+from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.mining.solved import solve_counterexample
 from tlaverify.search.infer.mining.walks import (
     Walks,
@@ -82,65 +83,81 @@ def try_mining(run: InferenceRun) -> Synthesised | None:
     pause(Cost.WRITTEN)
     run.on_status("mining facts from random walks")
     run.mined_with = len(run.shared.proved.lemmas)
-    if (shapes := _find_shapes(run)) is None:
+    if (mine := _find_mine(run)) is None:
         return None
-    for walks in shapes.mine.evidence:
+    shapes = find_shapes(run, mine, list_sources(run.problem))
+    for walks in mine.evidence:
         walks.check(run.problem.goal)
-    if not shapes.mine.is_true(run.problem.searched):  # it has no value in some state
+    if not mine.is_true(run.problem.searched):  # it has no value in some state
         return None
     refute_with_larger_constants(run)
-    if not shapes.is_complete and (found := _try_domains(run, shapes)) is not None:
+    if not shapes.is_complete and (found := try_domains(run, mine, Depth.BRIEF)) is not None:
         return found
     pause(Cost.SEARCH)
     shapes.complete()
-    return try_as_consequence(run) or _begin_selection(run, shapes).prove()
+    return try_as_consequence(run) or begin_selection(run, mine, shapes).prove()
 
 
-def _try_domains(run: InferenceRun, whole: Shapes) -> Synthesised | None:
+def list_sources(problem: Problem) -> set[Symbol]:
+    """The variables of the goal, and those from which they are computed."""
+    return get_dependencies(problem.system).reach(variables_in(problem.searched, problem.system.definitions))
+
+
+def try_domains(run: InferenceRun, mine: Mine, depth: Depth) -> Synthesised | None:
     """Prove a goal that seems inductive from the domains of its own functions.
 
     The types of the variables that it depends on can take ten times longer to prove.
     """
     problem, shared = run.problem, run.shared
-    if not FactSelection(whole.mine, problem.searched, shared.proved.statements, {}, ()).is_inductive():
+    if not FactSelection(mine, problem.searched, shared.proved.statements, {}, lambda: ()).is_inductive():
         return None
-    own = frozenset(variables_in(problem.searched, problem.system.definitions))
-    if own not in shared.domains:
-        shared.domains[own] = Shapes(whole.mine, problem, set(own), shared.proved, set(), only_domains=True)
-    shared.domains[own].complete()
-    return _begin_selection(run, shared.domains[own]).prove_without_new_lemmas()
+    return prove_from_domains(run, mine, [], depth)
 
 
-def _find_shapes(run: InferenceRun) -> Shapes | None:
-    """The shapes of the variables from which the goal's are computed; None if no instance can be explored."""
+def prove_from_domains(run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth) -> Synthesised | None:
+    """Prove the goal with these lemmas, and with only the domains of their functions as types."""
     problem, shared = run.problem, run.shared
-    read = get_dependencies(problem.system).reach(variables_in(problem.searched, problem.system.definitions))
+    own = frozenset(variables_in(conjunction([problem.searched, *lemmas]), problem.system.definitions))
+    if own not in shared.domains:
+        shared.domains[own] = Shapes(mine, problem, set(own), shared.proved, set(), only_domains=True)
+    shared.domains[own].complete()
+    prover = begin_selection(run, mine, shared.domains[own])
+    prover.selection.require(problem.searched, lemmas)
+    return prover.prove_without_new_lemmas(depth)
+
+
+def _find_mine(run: InferenceRun) -> Mine | None:
+    """None if no instance can be explored."""
+    problem, shared = run.problem, run.shared
+    if shared.mine is None and (walks := gather_evidence(problem)):
+        goals = problem.related or (problem.searched,)
+        shared.mine = Mine(walks, goals, list_written_predicates(problem), _get_larger_walks(run))
+    return shared.mine
+
+
+def find_shapes(run: InferenceRun, mine: Mine, read: set[Symbol]) -> Shapes:
+    """The shapes of at least these variables."""
+    shared = run.shared
     # The shapes of many more variables may take much longer than one's own.
     usable = (s for s in shared.shapes if read <= s.read and (s.is_complete or len(s.read) <= len(read) + 2))
     if known := max(usable, key=lambda shapes: shapes.is_complete, default=None):
         return known
-    if shared.mine is None:
-        if not (walks := gather_evidence(problem)):
-            return None
-        shared.mine = Mine(
-            walks,
-            problem.related or (problem.searched,),
-            list_written_predicates(problem),
-            _get_larger_walks(run),
-        )
-    shapes = Shapes(shared.mine, problem, read, shared.proved, shared.unproved)
+    shapes = Shapes(mine, run.problem, read, shared.proved, shared.unproved)
     if shared.typing is not None:
         shapes.adopt(shared.typing)
     shared.shapes.append(shapes)
     return shapes
 
 
-def _begin_selection(run: InferenceRun, shapes: Shapes) -> SelectionProver:
-    proved = run.shared.proved.statements
-    selection = FactSelection(shapes.mine, run.problem.searched, shapes.facts, shapes.demoted, proved)
-    return SelectionProver(
-        run, replace(run.problem, typing=shapes.build_typing()), selection, shapes.unproved
+def begin_selection(run: InferenceRun, mine: Mine, shapes: Shapes) -> SelectionProver:
+    model = run.shared.proved
+    selection = FactSelection(
+        mine, run.problem.searched, shapes.facts, shapes.demoted, lambda: model.statements
     )
+    problem = replace(run.problem, typing=shapes.build_typing())
+    if mine.is_quick:
+        return SelectionProver(run, problem, selection, deepest=Depth.PATIENT)
+    return SelectionProver(run, problem, selection, shapes.unproved)
 
 
 class SelectionProver:
@@ -158,34 +175,40 @@ class SelectionProver:
         postponed: Iterable[Term] = (),
         deepest: Depth = Depth.THOROUGH,
     ) -> None:
-        self._run, self._problem, self._selection, self._deepest = run, problem, selection, deepest
+        self._run, self._problem, self.selection, self._deepest = run, problem, selection, deepest
         self._postponed = set(postponed)
-        self._selection.banned.update(self._postponed)
+        self.selection.banned.update(self._postponed)
         self._depth = Depth.BRIEF
 
     def prove(self) -> Synthesised | None:
-        selection = self._selection
-        for _ in range(_MAX_PROOFS):
-            if not selection.complete():
-                return None
-            if (implied := try_as_consequence(self._run)) is not None:  # other goals have had turns meanwhile
-                return implied
-            found = self._check()
-            if isinstance(found, Synthesised):
-                return found
-            if not self._react(*found):
-                return None
-        return None
+        return next(filter(None, self.list_attempts()), None)
 
-    def prove_without_new_lemmas(self) -> Synthesised | None:
-        goal = self._problem.searched
-        self._selection.require(goal, self._selection.list_unused_proved(goal))
+    def list_attempts(self) -> Iterator[Synthesised | None]:
+        """Yield None after each failure of the prover, and at last the proof, if one is found."""
+        for _ in range(_MAX_PROOFS):
+            if not self.selection.complete():
+                return
+            found = try_as_consequence(self._run) or self._check()  # other goals have had turns meanwhile
+            if isinstance(found, Synthesised):
+                yield found
+                return
+            yield None
+            if not self._react(*found):
+                return
+
+    def prove_without_new_lemmas(self, depth: Depth) -> Synthesised | None:
+        goal, self._depth = self._problem.searched, depth
+        self.selection.require(goal, self.selection.list_unused_proved(goal))
         found = self._check()
         return found if isinstance(found, Synthesised) else None
 
     def _react(self, target: Term, step: CellKey) -> bool:
         """Change the invariant after a step for the target has failed.  Returns False if nothing helps."""
-        selection = self._selection
+        selection = self.selection
+        if target in selection.spare:
+            return selection.drop(target)
+        if selection.is_quick and self._try_all_remedies(target, step):
+            return True
         if not selection.with_clauses and self._depth < self._deepest:
             self._depth = self._deepest  # this costs less than more splicing
             return True
@@ -207,9 +230,19 @@ class SelectionProver:
             return True
         return selection.drop(target)
 
+    def _try_all_remedies(self, target: Term, step: CellKey) -> bool:
+        """Apply the cheap remedies together, because each further failure of the prover ends the turn."""
+        selection, action = self.selection, None if step.column in (INIT, NEXT) else step.column - 1
+        before, self._depth = (selection.lemmas, self._depth), self._deepest
+        if step.column != INIT:
+            selection.require(target, selection.list_unused_proved(target))
+            if not selection.strengthen(target, action) and target == self._problem.searched:
+                selection.add_bounds(action)
+        return (selection.lemmas, self._depth) != before
+
     def _add_lemmas(self, target: Term, step: CellKey) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
-        selection, action = self._selection, None if step.column == NEXT else step.column - 1
+        selection, action = self.selection, None if step.column == NEXT else step.column - 1
         if proved := selection.list_unused_proved(target):
             selection.require(target, proved)
             return True
@@ -228,14 +261,14 @@ class SelectionProver:
         """The proof of the selected invariant, or else a conjunct and its failing cell."""
         model, goal = self._run.shared.proved, self._problem.searched
         types = self._problem.typing.formula
-        lemmas = [lemma for lemma in dict.fromkeys(self._selection.lemmas) if lemma != types]
+        lemmas = [lemma for lemma in dict.fromkeys(self.selection.lemmas) if lemma != types]
         proof = None
-        if lemmas and self._selection.is_consequence():
+        if lemmas and self.selection.is_consequence():
             proof = model.propose_consequence(self._problem, lemmas, Depth.BRIEF)
         proof = proof or model.propose_predicates(self._problem, lemmas)
         if failed := proof.find_failure(self._depth, locate=True):
             formulas = {c.name: formula for c, formula in zip(proof.lemmas.values(), lemmas, strict=True)}
-            if types in self._selection.lemmas:
+            if types in self.selection.lemmas:
                 formulas[proof.types.name] = types
             return formulas.get(failed.conjunct, goal), failed
         result = check_proof(proof)

@@ -8,28 +8,30 @@ from functools import cached_property
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
 from tlaverify.search.graph.facts.helpers import find_large_helpers, is_large
+from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_written_predicates
-from tlaverify.search.infer.mining.selection import Mine
+from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
 from tlaverify.search.infer.mining.walks import Walks, gather_evidence
 from tlaverify.search.infer.premises.types_from_states import read_typing
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.shapes import Shapes
 
-_QUICK_SHARE: Final = 0.3
-"""Of the miner's walks.  With these, the conjectures cost less than the start of a learner."""
+_MANY_GOALS: Final = 4
+"""A learner takes about two seconds for each goal, while all goals share the mined facts."""
 _LEARNER_SECONDS: Final = 8.0
 """Four times the learner's mean for a goal of the gallery and the research list."""
 
@@ -47,7 +49,8 @@ class SharedState:
     mine, unproved  what all ``shapes`` share.
     quick_mine  has few states, for the conjectures that precede the learners.
     larger      the walks with larger constants, once a goal has needed them.
-    at_numerals  the same for constants from the numerals of the module.
+    unusual     short walks with very small and with large constants.
+    at_numerals  the walks with constants from the numerals of the module.
     """
 
     proved: GraphView
@@ -61,6 +64,7 @@ class SharedState:
     quick_mine: Mine | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
+    unusual: list[Walks] | None = None
     at_numerals: list[Walks] | None = None
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
@@ -153,12 +157,40 @@ class InferenceRun:
     def is_large(self) -> bool:
         return is_large(self.problem.system)
 
+    @property
+    def has_arithmetic(self) -> bool:
+        """Whether the specification computes with numbers or sequences."""
+        used = symbols_in(self.problem.system.next, self.problem.system.own)
+        return any(symbol.name in ("+", "-", "Append", "\\o") for symbol in used)
+
+    @property
+    def has_many_goals(self) -> bool:
+        return len(self.problem.related) >= _MANY_GOALS + (not self.is_large)
+
+    @cached_property
+    def mines_quickly(self) -> bool:
+        """Whether the search begins with ``try_quick_mining``.  The laws of a fold need whole types."""
+        problem = self.problem
+        is_suitable = problem.model is not None and not problem.steps and self.has_many_goals
+        has_slow_circuits = self.is_large or self.has_large_helpers or self.has_arithmetic
+        has_slow_circuits |= any(find_uses(goal, problem.system) for goal in problem.related)
+        return is_suitable and has_slow_circuits and not find_folds(problem.related, problem.system)
+
+    @property
+    def has_costly_goal(self) -> bool:
+        """Whether a blind attempt would keep the other goals waiting for the facts about its operators."""
+        return self.mines_quickly and bool(find_uses(self.problem.searched, self.problem.system))
+
     def find_quick_mine(self) -> Mine | None:
         """None if no instance can be explored."""
         problem, shared = self.problem, self.shared
-        if shared.quick_mine is None and (walks := gather_evidence(problem, _QUICK_SHARE)):
+        if shared.quick_mine is None and (walks := gather_evidence(problem, QUICK_SHARE)):
             shared.quick_mine = Mine(
-                walks, problem.related or (problem.searched,), list_written_predicates(problem), ()
+                walks,
+                problem.related or (problem.searched,),
+                list_written_predicates(problem),
+                (),
+                is_quick=True,
             )
         return shared.quick_mine
 

@@ -14,7 +14,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.effort import Effort
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import NEXT, CellKey, CellPlan, CellProof, join_steps
+from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, CellProof, join_steps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import has_cti
@@ -41,6 +41,8 @@ def try_without_lemmas(run: InferenceRun) -> Synthesised | None:
     """Prove the property with its types alone, which suffices for a third of all properties."""
     shared = run.shared
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
+    if run.has_costly_goal:
+        return None
     types = problem.typing.formula
     # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
     doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
@@ -48,7 +50,7 @@ def try_without_lemmas(run: InferenceRun) -> Synthesised | None:
         return None
     proof = shared.proved.propose(problem)
     found = try_proof(proof, Depth.GLANCE)
-    if proof.loses_types:
+    if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
         shared.open_types.add(types)
     return found
 
@@ -109,6 +111,8 @@ def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
     if len(read) == run.implied_by or own != set().union(*read.values()):
         return None
     run.implied_by = len(read)
+    if run.has_costly_goal:
+        return None
     if (from_all := _derive(run, list(read))) is None:
         return None
     from_one = (_derive(run, [name]) for name in read if read[name] == own)

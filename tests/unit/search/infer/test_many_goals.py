@@ -1,0 +1,72 @@
+"""Models with many invariants (ADR 085).  Each false twin is true for the model's own constants."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+pytestmark = pytest.mark.slow
+Capture = pytest.CaptureFixture[str]
+
+DESK = r"""---- MODULE Desk ----
+EXTENDS Integers, Sequences, FiniteSets
+CONSTANTS Guest, Seats, Floors
+VARIABLES line, waits, visits, ticket, stamps, closed, floor
+Range(f) == {f[i] : i \in DOMAIN f}
+Max(S) == CHOOSE x \in S : \A y \in S : y <= x
+Latest == IF stamps = <<>> THEN 0 ELSE Max({stamps[i] : i \in DOMAIN stamps})
+Init == /\ line = <<>> /\ waits = [g \in Guest |-> FALSE] /\ visits = 0 /\ ticket = 50
+        /\ stamps = <<>> /\ closed = FALSE /\ floor \in Floors
+Join(g) == /\ ~waits[g] /\ visits < 5 /\ visits' = visits + 1 /\ ticket' = ticket + 1
+           /\ line' = Append(line, g) /\ waits' = [waits EXCEPT ![g] = TRUE]
+           /\ UNCHANGED <<stamps, closed, floor>>
+Serve == /\ line # <<>> /\ line' = Tail(line) /\ waits' = [waits EXCEPT ![Head(line)] = FALSE]
+         /\ UNCHANGED <<visits, ticket, stamps, closed, floor>>
+Stamp == /\ Len(stamps) < Seats /\ stamps' = Append(stamps, Latest + 1)
+         /\ UNCHANGED <<line, waits, visits, ticket, closed, floor>>
+Close == closed' = TRUE /\ UNCHANGED <<line, waits, visits, ticket, stamps, floor>>
+Next == (\E g \in Guest : Join(g)) \/ Serve \/ Stamp \/ Close
+Spec == Init /\ [][Next]_<<line, waits, visits, ticket, stamps, closed, floor>>
+NoDuplicate == Cardinality(Range(line)) = Len(line)
+TicketFits == ticket \in 50..60
+StampsDiffer == \A i, j \in DOMAIN stamps : stamps[i] = stamps[j] => i = j
+StampsFit == closed => Len(stamps) <= Seats
+OnAFloor == floor \in Floors
+====
+"""
+INVARIANTS = ("NoDuplicate", "TicketFits", "StampsDiffer", "StampsFit", "OnAFloor")
+BUGS = {
+    "/\\ ~waits[g]": "/\\ (~waits[g] \\/ Len(line) > 3)",  # with many guests
+    "ticket + 1": "ticket + Seats",
+    "Latest + 1": "(Latest + 1) % 7",
+    "Len(stamps) < Seats": "(Len(stamps) < Seats \\/ Len(stamps) = 1)",  # with a single seat
+    "FALSE /\\ floor \\in Floors": "FALSE /\\ floor = 0",  # without a ground floor
+}
+
+
+def infer(folder: Path, capsys: Capture, text: str, *words: str) -> dict[str, str]:
+    (folder / "Desk.tla").write_text(text, encoding="utf-8")
+    constants = "CONSTANTS Guest = {g1, g2} Seats = 2 Floors = {0, 1}"
+    configuration = f"SPECIFICATION Spec {constants} INVARIANTS {' '.join(INVARIANTS)}"
+    (folder / "Desk.cfg").write_text(configuration, encoding="utf-8")
+    run(["infer", str(folder / "Desk.tla"), "--jobs", "1", "--no-cache", "--json", *words])
+    checks = json.loads(capsys.readouterr().out)["checks"]
+    return {check["name"]: check["status"] for check in checks if check["kind"] == "invariant"}
+
+
+def test_all_goals_are_proved_and_written(tmp_path: Path, capsys: Capture) -> None:
+    proof = str(tmp_path / "Proof.tla")
+    assert infer(tmp_path, capsys, DESK, "--write", proof) == dict.fromkeys(INVARIANTS, "proved")
+    assert run(["check", proof, "--jobs", "1", "--no-cache"]) == 0
+
+
+def test_each_false_twin_is_refuted_with_other_constants(tmp_path: Path, capsys: Capture) -> None:
+    text = DESK
+    for right, wrong in BUGS.items():
+        assert right in text
+        text = text.replace(right, wrong)
+    assert infer(tmp_path, capsys, text) == dict.fromkeys(INVARIANTS, "violated")
