@@ -24,7 +24,6 @@ SCRIPTS: Final = {
     "Success rates": {
         "corpus": "check every module with proofs below a folder",
         "public_proofs": "check public modules that were written for tlapm, and time edits of them",
-        "planted_contradictions": "add false assumptions to theorems, and count those that are noticed",
         "find_again": "delete each proof below a folder, and search for it again",
         "drill_missing": "delete citations at random, and see whether they are named again",
         "infer_bench": "prove the public protocols of will62794/endive",
@@ -59,7 +58,7 @@ def main(arguments: list[str]) -> None:
         for title, scripts in SCRIPTS.items():
             print(f"\n{title}:")
             for name, purpose in scripts.items():
-                print(f"  {name:24}{purpose}")
+                print(f"  {name:18}{purpose}")
         return
     name, *rest = arguments
     if not any(name in scripts for scripts in SCRIPTS.values()):

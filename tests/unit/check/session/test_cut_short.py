@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from tlaverify.check.session.consistency import ask_quickly, check_consistency
+from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.verdict import Answer, Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
@@ -49,3 +50,18 @@ def test_a_model_of_the_numeric_part_is_no_model_of_the_context(tmp_path: Path) 
     assert any(encoding.startswith("numeric") for encoding in satisfied)
     (grounds,) = check_consistency(contexts, Options(jobs=1), None, {}).values()
     assert "budget" in grounds.cut_short
+
+
+THREE_ELEMENTS = r"""---- MODULE Three ----
+EXTENDS Integers, FiniteSets, FiniteSetTheorems
+THEOREM ASSUME NEW z, NEW S, IsFiniteSet(S), NEW a \in S, NEW b \in S, NEW c \in S,
+               a # b, b # c, a # c, Cardinality(S \ {a}) < 2
+        PROVE  z = 7
+BY FS_Subset, FS_CardinalityType, FS_Union, FS_AddElement, FS_EmptySet, FS_Difference
+====
+"""
+
+
+def test_a_contradiction_that_needs_most_of_the_last_pass_is_found(tmp_path: Path) -> None:
+    (tmp_path / "Three.tla").write_text(THREE_ELEMENTS, encoding="utf-8")
+    assert run(["check", str(tmp_path / "Three.tla"), "--jobs", "1", "--no-cache"]) == 10

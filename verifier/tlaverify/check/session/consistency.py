@@ -146,21 +146,15 @@ def ask_quickly(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Try to derive FALSE from each context with a small budget.  Returns the results by id."""
-    from tlaverify.explain.vacuity.contradiction import options_for
+    from tlaverify.explain.vacuity.contradiction import CONTRADICTION_OPTIONS
     from tlaverify.solvers.schedule.portfolio import probing
     from tlaverify.solvers.schedule.run import run_or_raise
 
     if not contexts:
         return {}
     solvers = probing(options).solvers
-    groups: dict[Options, list[Obligation]] = {}
-    for context in contexts:
-        groups.setdefault(options_for(context), []).append(context)
-    results: dict[str, Result] = {}
-    for search, group in groups.items():
-        quick = replace(search, memory=options.memory, solvers=solvers, seed=options.seed)
-        results |= {r.id: r for r in run_or_raise(group, quick, pool=pool)}
-    return results
+    quick = replace(CONTRADICTION_OPTIONS, memory=options.memory, solvers=solvers, seed=options.seed)
+    return {r.id: r for r in run_or_raise(contexts, quick, pool=pool)}
 
 
 def _full_search(

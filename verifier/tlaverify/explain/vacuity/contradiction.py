@@ -35,12 +35,6 @@ from tlaverify.solvers.schedule.options import Options
 
 CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
 """The options for the search for a contradiction."""
-_WITH_LEMMAS: Final = Options(portfolio="contradiction")
-
-
-def options_for(context: Obligation) -> Options:
-    """The options for the search for a contradiction among the facts of this context."""
-    return _WITH_LEMMAS if any(h.is_lemma for h in context.hypotheses) else CONTRADICTION_OPTIONS
 
 
 def context_of_theorem(
