@@ -21,19 +21,11 @@ MapKeys: TypeAlias = Callable[[Any, KeyChange], Any]
 _MAX_SHARED: Final = 100_000
 
 
-class _Cell(NamedTuple):
-    """``positions`` has, for each code, the position of its value in the parcel's ``parts``."""
-
-    name: str
-    mask: int
-    positions: dict[int, int]
-
-
 class Parcel(NamedTuple):
-    """Keys are translated by variable, because a variable has far fewer values than there are keys."""
+    """``cells`` has a name, a mask, and for each code the position of its value in the table of ``parts``."""
 
     content: Any
-    variables: list[list[_Cell]]
+    cells: list[tuple[str, int, dict[int, int]]]
     parts: list[tuple[int, Any]]
 
 
@@ -47,37 +39,23 @@ class Parcels:
 
     def pack(self, content: Any, map_keys: MapKeys) -> Parcel:
         keys, table, parcel = _list_keys(content, map_keys), ValueTable(), Parcel(content, [], [])
-        for variable in self._layout.variables:
-            distinct, used = {*map(variable.field.mask.__and__, keys)}, []
-            for cell in self._layout.cells:
-                mask = cell.field.mask & variable.field.mask
-                if mask and (codes := {*map(mask.__and__, distinct)} - {0}):
-                    positions = {code: table.position(cell.values[code], parcel.parts) for code in codes}
-                    used.append(_Cell(cell.name, mask, positions))
-            if used:
-                parcel.variables.append(used)
+        for cell in self._layout.cells:
+            mask = cell.field.mask
+            if mask and (codes := {*map(mask.__and__, keys)} - {0}):
+                positions = {code: table.position(cell.values[code], parcel.parts) for code in codes}
+                parcel.cells.append((cell.name, mask, positions))
         return parcel
 
     def unpack(self, parcel: Parcel, map_keys: MapKeys) -> Any:
         keys = _list_keys(parcel.content, map_keys)
         values = ValueTable.read(parcel.parts, self._shared.__getitem__)
         cells = {cell.name: cell for cell in self._layout.cells}
-        by_variable = {}
-        for used in parcel.variables:
-            by_cell = {
-                mask: {code: cells[name].codes[values[at]] for code, at in positions.items()} | {0: 0}
-                for name, mask, positions in used
-            }
-            whole = sum(by_cell)
-            by_variable[whole] = _translate([*{*map(whole.__and__, keys)}], by_cell)
-        own_keys = _translate(keys, by_variable)
+        columns: list[Iterable[int]] = [[0] * len(keys)]
+        for name, mask, positions in parcel.cells:
+            own_codes = {code: cells[name].codes[values[at]] for code, at in positions.items()} | {0: 0}
+            columns.append(map(own_codes.__getitem__, map(mask.__and__, keys)))
+        own_keys = dict(zip(keys, map(sum, zip(*columns, strict=True)), strict=True))
         return map_keys(parcel.content, lambda some: [*map(own_keys.__getitem__, some)])
-
-
-def _translate(keys: list[int], tables: dict[int, dict[int, int]]) -> dict[int, int]:
-    """Our key for each of the sender's.  ``tables`` has our codes for those under each of its masks."""
-    columns = [map(table.__getitem__, map(mask.__and__, keys)) for mask, table in tables.items()]
-    return dict(zip(keys, map(sum, zip([0] * len(keys), *columns, strict=True)), strict=True))
 
 
 def _list_keys(content: Any, map_keys: MapKeys) -> list[int]:
