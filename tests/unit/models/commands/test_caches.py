@@ -58,3 +58,21 @@ def test_a_shortened_loop_has_the_same_value_and_errors(folder, invariant: str, 
     folder.module("M", MESSAGES + invariant, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE")
     assert folder.verify("check M.cfg") == (0 if words == HOLDS else 10)
     assert words in folder.output
+
+
+TEAMS = r"""VARIABLES node, team
+Init == node = [p \in 1..2 |-> [role |-> "idle", load |-> 0]] /\ team = {}
+Change == \E p \in 1..2, r \in {"idle", "busy", "dead"}, n \in 0..1 :
+             team = {} /\ node' = [node EXCEPT ![p] = [role |-> r, load |-> n]] /\ team' = team
+Pick == \E S \in SUBSET (DOMAIN node) : (\A p \in S : GUARD) /\ team' = S /\ node' = node
+Next == Change \/ Pick
+Inv == \A p \in team : GUARD"""
+
+
+@pytest.mark.parametrize(
+    ("guard", "states"),
+    [('node[p].role # "dead"', 100), ("node[p].load > 0", 81), ('node[node[p].load + 1].role = "busy"', 68)],
+)
+def test_a_selection_of_subsets_follows_what_its_guard_observes(folder, guard: str, states: int) -> None:
+    folder.module("M", TEAMS.replace("GUARD", guard), "INIT Init NEXT Next INVARIANT Inv")
+    assert folder.verify("check M.cfg") == 0 and f"all {states} states" in folder.output

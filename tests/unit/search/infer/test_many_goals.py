@@ -70,3 +70,26 @@ def test_each_false_twin_is_refuted_with_other_constants(tmp_path: Path, capsys:
         assert right in text
         text = text.replace(right, wrong)
     assert infer(tmp_path, capsys, text) == dict.fromkeys(INVARIANTS, "violated")
+
+
+GRID = r"""---- MODULE Grid ----
+EXTENDS Integers
+CONSTANTS N, Stride, Start
+ASSUME Start \in Int \ Stride  \* this leaves the type of Stride to the model
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == \/ x < N /\ y' = y /\ \E s \in Stride : x' = x + s
+        \/ y < N /\ y' = y + 1 /\ x' = x
+        \/ x = N /\ y = N /\ y' = <<1, 2>>[x] /\ x' = x
+Inv == x \in Nat
+====
+"""
+
+
+@pytest.mark.parametrize(("size", "code"), [(2, 0), (750, 10)])
+def test_an_early_proof_hides_no_late_error(tmp_path: Path, size: int, code: int) -> None:
+    (tmp_path / "Grid.tla").write_text(GRID, encoding="utf-8")
+    constants = f"CONSTANTS N = {size} Stride = {{1}} Start = 0"
+    configuration = f"INIT Init NEXT Next {constants} INVARIANT Inv CHECK_DEADLOCK FALSE"
+    (tmp_path / "Grid.cfg").write_text(configuration, encoding="utf-8")
+    assert run(["infer", str(tmp_path / "Grid.tla"), "--jobs", "1", "--no-cache"]) == code

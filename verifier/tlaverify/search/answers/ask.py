@@ -266,6 +266,10 @@ class InvariantSearch:
         """In a large system, a second search costs too much.  Proofs drop what they do not need."""
         return self.with_switches and is_large(self.get_system())
 
+    @property
+    def has_walked_unusual_constants(self) -> bool:
+        return any(shared.unusual is not None for shared in self._shared.values())
+
     def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
         system, additions = self._open_system(from_model)
         self._typing = choose_typing(system, self.question.typing, additions, partial=True)

@@ -75,6 +75,8 @@ _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 4.0
 """For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
+_SECONDS_BEFORE_PASSING: Final = 10.0
+"""A run that may pass explores longer, because a proof says nothing about undefined values."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
 _FEW_CHECKS: Final = 4
@@ -263,7 +265,9 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
+        may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
+        seconds = _SECONDS_BEFORE_PASSING if may_pass else _EAGER_SECONDS
+        self._explore(self._max_states, _NAMED_SECONDS if only_named else seconds)
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
@@ -281,15 +285,16 @@ class _Session:
         if options.max_states is None and options.prove:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
-            if not self._must_stay_open() and any(
-                self._get_finding(check).status is not Status.VIOLATED for check in uncovered
-            ):
+            if not self._must_stay_open() and not all(map(self._is_violated, uncovered)):
                 paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
             limit = paced.limit
             self._warn(paced.list_notes())
         if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._proofs)
+
+    def _is_violated(self, check: Check) -> bool:
+        return self._get_finding(check).status is Status.VIOLATED
 
     def _must_stay_open(self) -> bool:
         """Whether a check needs a proof that was not found.  More states cannot make it pass."""
@@ -453,7 +458,7 @@ class _Session:
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
                 # Each instance of a large model takes seconds, and many goals have walked such instances.
-                is_covered = self._search.assumes_switches and len(self._checks) > _FEW_CHECKS
+                is_covered = self._search.assumes_switches and self._search.has_walked_unusual_constants
                 if failed.violation is None and (failed.temporal or (failed.problem and not is_covered)):
                     failed = refute_in_other_order(self._search, check, failed, budget)
                 if failed.violation is not None:

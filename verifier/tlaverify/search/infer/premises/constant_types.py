@@ -75,6 +75,8 @@ def has_stated_type(system: SystemWithExamples, constant: Symbol) -> bool:
     for part in (part for assumption in system.assumed for part in conjuncts(assumption)):
         if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] == ref(constant):
             return True
+        if is_builtin_of(part, ("\\in", "\\subseteq")) and ref(constant) not in subterms(part.args[0]):
+            continue  # ``W \in [S -> Int]`` is the type of W, and not of S
         if {ref(constant), builtin("Int")} <= set(subterms(part)):  # as in ``\A q \in Q : q \in Int``
             return True
     return False

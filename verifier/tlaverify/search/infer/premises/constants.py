@@ -10,7 +10,7 @@ from enum import Enum, auto
 from itertools import pairwise, permutations
 from typing import Final
 
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
@@ -104,7 +104,8 @@ class ModelConstants:
         return ()
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
-        listed = {term for formula in self._system.assumed for term in subterms(formula)}
+        assumed = reached(self._system.assumed, self._system.definitions)
+        listed = {term for formula in assumed for term in subterms(formula)}
         for constant, value in self._values.items():
             if isinstance(value, str) and (with_names or Str(value) in listed):
                 yield builtin("=", ref(constant), Str(value))
