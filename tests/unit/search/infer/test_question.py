@@ -111,7 +111,7 @@ def test_a_proof_does_not_rest_on_the_users_copy_of_a_library(ask: Ask, fact: st
         "EXTENDS Naturals, FiniteSets",
         "VARIABLE s",
         "Few == Cardinality(s) < 40",
-        "Spec == s = {} /\\ [][s' = s \\cup {1}]_s",
+        "Spec == s = {} /\\ [][\\E i \\in 1..39 : s' = s \\cup {i}]_s",  # its proof cites the library
     )
     found = ask("Box.tla", "-p", "Few")
     assert found["exit"] == 11 and why in found["text"]

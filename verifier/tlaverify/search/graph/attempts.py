@@ -110,7 +110,7 @@ def _encode_choices_without_types(cell: OpenCell) -> Iterator[CellPlan]:
 
 def _instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
     """The pass for cardinalities also finds extrema, and instantiates the equations of helpers."""
-    if cell.needs_instances and not (cell.is_large_row):
+    if cell.needs_instances and not cell.is_large_row:
         yield replace(cell.plan, effort=FIRST_PASSES)
 
 
