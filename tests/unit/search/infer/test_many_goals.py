@@ -93,3 +93,26 @@ def test_an_early_proof_hides_no_late_error(tmp_path: Path, size: int, code: int
     configuration = f"INIT Init NEXT Next {constants} INVARIANT Inv CHECK_DEADLOCK FALSE"
     (tmp_path / "Grid.cfg").write_text(configuration, encoding="utf-8")
     assert run(["infer", str(tmp_path / "Grid.tla"), "--jobs", "1", "--no-cache"]) == code
+
+
+@pytest.mark.parametrize("assumption", ["Ints(S)", r"\A s \in S : s \in Delta"])
+def test_a_type_that_a_definition_states_is_not_narrowed(tmp_path: Path, assumption: str) -> None:
+    text = rf"""---- MODULE Sum ----
+EXTENDS Integers
+CONSTANT S
+Delta == Int
+Ints(T) == T \subseteq Int
+ASSUME {assumption}
+VARIABLE x
+Init == x = 0
+Next == \E s \in S : x \in 0..4 /\ x' = x + s
+Inv == x >= 0
+====
+"""
+    (tmp_path / "Sum.tla").write_text(text, encoding="utf-8")
+    configuration = "INIT Init NEXT Next CONSTANT S = {1, 2} INVARIANT Inv CHECK_DEADLOCK FALSE"
+    (tmp_path / "Sum.cfg").write_text(configuration, encoding="utf-8")
+    assert run(["infer", str(tmp_path / "Sum.tla"), "--jobs", "1", "--no-cache", "--budget", "0.1"]) in (
+        10,
+        11,
+    )

@@ -265,10 +265,11 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
-        seconds = _SECONDS_BEFORE_PASSING if may_pass else _EAGER_SECONDS
-        self._explore(self._max_states, _NAMED_SECONDS if only_named else seconds)
+        self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
+        may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
+        if may_pass and not only_named:
+            self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
@@ -405,8 +406,10 @@ class _Session:
             self._explore(first_states, _FIRST_SECONDS)
             # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
             pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.WRITTEN)
+            # Named invariants get no further states before they pass.
+            seconds = _SECONDS_BEFORE_PASSING if self._question.properties else _EAGER_SECONDS
             while scheduler.searching and self._exploration is not None:
-                if not self._paced.advance(self._max_states, _EAGER_SECONDS):
+                if not self._paced.advance(self._max_states, seconds):
                     break
 
         def rank(seconds: float) -> float:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import children, conjuncts, map_children, subterms
+from tlaverify.kernel.rewrite import children, map_children, subterms
 from tlaverify.kernel.term import (
     Bind,
     Binder,
@@ -28,7 +28,7 @@ from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.infer.premises.types_from_states import ConstantSets, infer_type
 
 
@@ -72,12 +72,16 @@ def read_constant_type(
 
 def has_stated_type(system: SystemWithExamples, constant: Symbol) -> bool:
     """Whether an ASSUME gives the type.  A narrower one would exclude values that the author has allowed."""
-    for part in (part for assumption in system.assumed for part in conjuncts(assumption)):
+    definitions = system.definitions
+    for part in (part for assumption in system.assumed for part in all_conjuncts(assumption, definitions)):
         if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] == ref(constant):
             return True
-        if is_builtin_of(part, ("\\in", "\\subseteq")) and ref(constant) not in subterms(part.args[0]):
+        if is_builtin_of(part, ("\\in", "\\subseteq")) and constant not in symbols_in(
+            part.args[0], definitions
+        ):
             continue  # ``W \in [S -> Int]`` is the type of W, and not of S
-        if {ref(constant), builtin("Int")} <= set(subterms(part)):  # as in ``\A q \in Q : q \in Int``
+        mentioned = {term for whole in reached([part], system.own) for term in subterms(whole)}
+        if {ref(constant), builtin("Int")} <= mentioned:  # as in ``\A q \in Q : q \in Int``
             return True
     return False
 
