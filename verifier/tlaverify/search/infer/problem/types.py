@@ -39,7 +39,7 @@ class Typing:
     types    a constant set for each typed variable.
     formula  the conjunction of ``v \in S`` for these variables, and of the facts about frozen variables.
     name     the name of its definition in the module; empty if there is none.
-    frozen   formulas about frozen variables, and conditional types, which always hold.
+    frozen   formulas about frozen variables, which always hold.
     missing  the error to raise if a search is needed, because some variables have no type; else None.
     open     whether the types may need lemmas, because the prover did not find them inductive.
     """
