@@ -110,6 +110,7 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
     """The violations, the ways to ask again, and the command that saves the proofs."""
+    from tlaverify.report.answers.open_checks import explain_failure, is_open
     from tlaverify.report.answers.retries import suggest_retries
 
     answers = [a for a in report.answers if a.selected]
@@ -122,7 +123,8 @@ def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
                 Suggestion(f"{name}: {r.advice}", r.command(command)) for r in suggest_retries(answer)
             )
         if not answer.holds and answer.status is not Status.VIOLATED and not report.interrupted:
-            yield Suggestion(f"settle {name}, which is open: {summary(answer)}")
+            why = f": {explain_failure(name, answer.attempt)}" if answer.attempt and is_open(answer) else ""
+            yield Suggestion(f"settle {name}, which is open: {summary(answer)}{why}")
     if not written and any(a.status is Status.PROVED and a.attempt for a in answers):
         command = f"{infer_command(report.question)} --write"
         yield Suggestion(f"{command} saves the proofs", command)

@@ -23,7 +23,7 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
     unsettled = [(a, a.attempt) for a in report.answers if a.attempt is not None and is_open(a)]
     for answer, attempt in unsettled[:_MAX_OPEN]:
         name = answer.check.name
-        yield f"{name} is not proved: {_explain_failure(name, attempt)}"
+        yield f"{name} is not proved: {explain_failure(name, attempt)}"
         if isinstance(attempt.outcome, Inconclusive):
             yield from _describe_progress(attempt.outcome)
         yield f"  next: {_suggest_next_step(answer, attempt, command(name))}"
@@ -52,8 +52,11 @@ def is_open(answer: CheckAnswer) -> bool:
     return not (attempt.proved or attempt.interrupted) and answer.violation is None
 
 
-def _explain_failure(name: str, attempt: ProofAttempt) -> str:
+def explain_failure(name: str, attempt: ProofAttempt) -> str:
+    """Why the attempt is no proof, as a clause."""
     temporal, outcome = attempt.temporal, attempt.outcome
+    if not attempt.has_begun:
+        return "its search did not begin, because the model's types and other checks took all the time"
     if attempt.objection:
         return attempt.objection
     if attempt.refused:
@@ -81,6 +84,8 @@ def _explain_failure(name: str, attempt: ProofAttempt) -> str:
 
 
 def _suggest_next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
+    if not attempt.has_begun:
+        return f"give it a run of its own: {command}"
     if attempt.temporal is not None and attempt.temporal.fairness:
         conditions = " and ".join(show(fair.source, ONE_LINE) for fair in attempt.temporal.fairness)
         return f"add {conditions} to the specification, which fixes this in small models"

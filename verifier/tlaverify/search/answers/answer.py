@@ -28,6 +28,7 @@ class ProofAttempt:
     proof        the text of the module with the proof; None unless the proof is complete and its theorem
                  answers the question (``session.certificate``).
     objection    why a complete proof does not answer the question.
+    has_begun    false if the budget was spent before the search had a goal to work on.
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
@@ -40,6 +41,7 @@ class ProofAttempt:
     outcome: Inference | None = None
     proof: str | None = None
     objection: str = ""
+    has_begun: bool = True
     assumptions: tuple[tuple[str, Term], ...] = ()
     violation: Violation | None = None
     refused: tuple[Diagnostic, ...] = ()

@@ -159,7 +159,7 @@ class InvariantSearch:
         except KeyboardInterrupt:
             attempt = ProofAttempt(interrupted=True)
         except BudgetSpent:
-            attempt = ProofAttempt()
+            attempt = ProofAttempt(has_begun=False)
         return replace(attempt, seconds=time.perf_counter() - started)
 
     def list_warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:

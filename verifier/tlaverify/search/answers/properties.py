@@ -85,7 +85,7 @@ class PropertySearch:
         except KeyboardInterrupt:
             return ProofAttempt(interrupted=True)
         except BudgetSpent:
-            return ProofAttempt()
+            return ProofAttempt(has_begun=False)
 
     def _prove_by_strategies(self) -> ProofAttempt | None:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""

@@ -419,6 +419,10 @@ class _Session:
         for check in checks:
             scheduler.add(self._make_job(check, named=len(checks) > 1))
         scheduler.run()
+        for check in checks:
+            is_true = self._get_finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+            if is_true and check.formula is not None:
+                self._attempts.setdefault(check, ProofAttempt(has_begun=False))
 
     def _is_open(self, check: Check) -> bool:
         """Whether the search has ended without an answer, although the check is true in the model."""
