@@ -22,3 +22,9 @@ def original_names(module: str) -> set[str]:
 @pytest.mark.parametrize("module", sorted(set(library_modules()) - UNLISTED))
 def test_a_module_exports_only_names_of_its_original(module: str) -> None:
     assert set(load_module(module).main.exports) - original_names(module) == set()
+
+
+@pytest.mark.parametrize("module", sorted(library_modules()))
+def test_each_statement_can_be_read(module: str) -> None:
+    """Loading a module does not show that: its lemmas are elaborated when they are needed."""
+    assert all(theorem.statement for theorem in load_module(module).main.theorems)

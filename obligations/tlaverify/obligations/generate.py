@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Cited, Obligation, Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.language.semantics.program import (
     AssumedUnit,
@@ -23,7 +23,7 @@ from tlaverify.obligations.cite import cite, hide, stated
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
-from tlaverify.obligations.unused import Around, imported_facts, with_fact
+from tlaverify.obligations.unused import Around, ModuleFact, imported_facts, with_fact
 from tlaverify.obligations.visibility import formula_names, nameless_in_lets
 
 _TRUE = builtin("TRUE")
@@ -53,7 +53,7 @@ class _State:
     facts: tuple[ContextFact, ...] = ()
     visible: frozenset[Symbol] = frozenset()
     backends: frozenset[str] = frozenset()
-    around: tuple[Hypothesis, ...] = ()
+    around: tuple[ModuleFact, ...] = ()
     before: tuple[ContextFact, ...] = ()
     formulas: frozenset[Symbol] = frozenset()
     lost: str = ""
@@ -65,7 +65,7 @@ class _State:
             self.facts,
             self.visible,
             backends=self.backends,
-            around=Around.of(self.around),
+            around=Around(self.around),
             before=self.before,
             formulas=self.formulas,
         )

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import islice
+from typing import Final
 
 from tlaverify.kernel import hypotheses
-from tlaverify.kernel.sequent import Hypothesis, Sequent
+from tlaverify.kernel.sequent import Hypothesis, ModuleFacts, Sequent
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import FactEntry, InstanceEntry
@@ -18,53 +20,70 @@ MAX_FACTS = 100
 _Statement = Term | Sequent
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, eq=False)
+class ModuleFact:
+    """A theorem or an assumption, with the name that cites it."""
+
+    entry: FactEntry
+    name: str
+
+    @property
+    def is_library_lemma(self) -> bool:
+        """Whether it is an ASSUME/PROVE of the library.  Reading its statement takes time."""
+        return self.entry.library and self.entry.theorem and self.entry.symbol is None
+
+    @cached_property
+    def hypothesis(self) -> Hypothesis:
+        rule = hypotheses.module_assumption if self.entry.assumed else hypotheses.theorem
+        return rule(self.entry.statement, self.name, self.entry.place)
+
+
 class Around:
-    """The last ``MAX_FACTS`` facts that a module states before a proof.
+    """The last ``MAX_FACTS`` facts that a module states before a proof."""
 
-    Most obligations of a proof share the tuple ``facts``.  The set ``statements`` lets ``without`` check
-    quickly whether it can return that tuple unchanged.
-    """
-
-    facts: tuple[Hypothesis, ...] = ()
-    statements: frozenset[_Statement] = frozenset()
-
-    @staticmethod
-    def of(facts: Iterable[Hypothesis]) -> Around:
-        """The given facts, without repeated statements."""
-        found = {h.statement: h for h in facts}
-        return Around(tuple(found.values()), frozenset(found))
-
-    def without(self, statements: Collection[_Statement]) -> tuple[Hypothesis, ...]:
-        """The facts whose statements are not among ``statements``."""
-        if self.statements.isdisjoint(statements):
-            return self.facts
-        return tuple(h for h in self.facts if h.statement not in statements)
+    def __init__(self, facts: Sequence[ModuleFact]) -> None:
+        self._facts: Final = facts
+        self._read: Final = _by_statement(fact for fact in facts if not fact.is_library_lemma)
+        self._assumptions: Final = tuple(h for h in self._read.values() if h.is_assumption)
 
     def unused(
         self, usable: Iterable[Hypothesis], hidden: Sequence[Hypothesis]
-    ) -> tuple[tuple[Hypothesis, ...], tuple[Hypothesis, ...]]:
+    ) -> tuple[tuple[Hypothesis, ...], ModuleFacts]:
         """The last ``hidden`` facts of a proof, and the module's facts; both without the ``usable`` ones.
 
         A statement that occurs in both is listed with the proof's facts, under its name in the module.
         """
         known = {h.statement for h in usable}
         last = list(islice((h for h in reversed(hidden) if h.statement not in known), MAX_FACTS))
-        near = {h.statement: h for h in reversed(last)}
-        if not self.statements.isdisjoint(near):
-            near |= {h.statement: h for h in self.facts if h.statement in near}
-        return tuple(near.values()), self.without(known | near.keys())
+        near = {h.statement: self._read.get(h.statement, h) for h in reversed(last)}
+        listed = (*known, *near)  # each obligation keeps this, and a tuple is much smaller than a set
+        assumptions = _without(self._assumptions, listed)
+        return tuple(near.values()), ModuleFacts(assumptions, lambda: _without(self._every, listed))
+
+    @cached_property
+    def _every(self) -> tuple[Hypothesis, ...]:
+        return tuple(_by_statement(self._facts).values())
 
 
-NO_FACTS = Around()
+def _by_statement(facts: Iterable[ModuleFact]) -> dict[_Statement, Hypothesis]:
+    return {fact.hypothesis.statement: fact.hypothesis for fact in facts}
 
 
-def imported_facts(module: ModuleInfo) -> tuple[Hypothesis, ...]:
+def _without(facts: tuple[Hypothesis, ...], statements: Iterable[_Statement]) -> tuple[Hypothesis, ...]:
+    excluded = set(statements) if facts else ()
+    kept = tuple(h for h in facts if h.statement not in excluded)
+    return facts if len(kept) == len(facts) else kept  # thousands of obligations can share one tuple
+
+
+NO_FACTS = Around(())
+
+
+def imported_facts(module: ModuleInfo) -> tuple[ModuleFact, ...]:
     """The last ``MAX_FACTS`` facts of extended and instantiated modules; those of the library come first."""
     return tuple(_imported_facts(module))[-MAX_FACTS:]
 
 
-def _imported_facts(module: ModuleInfo) -> Iterator[Hypothesis]:
+def _imported_facts(module: ModuleInfo) -> Iterator[ModuleFact]:
     found: dict[int, FactEntry] = {}
     todo = list(module.scope.names.values())
     while todo:
@@ -75,14 +94,9 @@ def _imported_facts(module: ModuleInfo) -> Iterator[Hypothesis]:
             found[id(entry)] = entry
     for entry in sorted(found.values(), key=lambda e: not e.library):
         if (entry.assumed or entry.theorem) and (entry.module != module.name or "!" in entry.name):
-            yield _hypothesis(entry, entry.name)
+            yield ModuleFact(entry, entry.name)
 
 
-def with_fact(facts: tuple[Hypothesis, ...], entry: FactEntry, name: str) -> tuple[Hypothesis, ...]:
+def with_fact(facts: tuple[ModuleFact, ...], entry: FactEntry, name: str) -> tuple[ModuleFact, ...]:
     """The last ``MAX_FACTS`` facts after one more theorem or assumption."""
-    return (*facts, _hypothesis(entry, name))[-MAX_FACTS:]
-
-
-def _hypothesis(entry: FactEntry, name: str) -> Hypothesis:
-    rule = hypotheses.module_assumption if entry.assumed else hypotheses.theorem
-    return rule(entry.statement, name, entry.place)
+    return (*facts, ModuleFact(entry, name))[-MAX_FACTS:]

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.sequent import ModuleFacts, Obligation
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.prepare import prepare
@@ -362,7 +362,9 @@ THEOREM T1 == C
     )
     first, second = p["T1!<1>1/goal"], p["T1!<1>QED/goal"]
     assert [h.name for h in first.around] == ["Ax"]
-    for shared in ("around", "visible", "backends", "definitions"):
+    assert isinstance(first.around, ModuleFacts) and isinstance(second.around, ModuleFacts)
+    assert first.around.assumptions is second.around.assumptions
+    for shared in ("visible", "backends", "definitions"):
         assert getattr(first, shared) is getattr(second, shared)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Protocol
@@ -155,6 +155,23 @@ class Cited:
 
 
 @dataclass(frozen=True, slots=True)
+class ModuleFacts:
+    """Facts of modules that a proof does not cite.  Only advice needs more than the ASSUMEs among them.
+
+    every  returns all of them.  That may take long, because the library's lemmas are read on demand.
+    """
+
+    assumptions: tuple[Hypothesis, ...]
+    every: Callable[[], tuple[Hypothesis, ...]]
+
+    def __iter__(self) -> Iterator[Hypothesis]:
+        return iter(self.every())
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return tuple, (self.every(),)  # another process cannot read the lemmas
+
+
+@dataclass(frozen=True, slots=True)
 class Obligation:
     """One proof obligation: ``declared; hypotheses |- goal`` under ``definitions``.
 
@@ -186,7 +203,7 @@ class Obligation:
     definitions: Mapping[Symbol, Definition]
     visible: frozenset[Symbol]
     hidden: tuple[Hypothesis, ...] = ()
-    around: tuple[Hypothesis, ...] = ()
+    around: tuple[Hypothesis, ...] | ModuleFacts = field(default=(), compare=False)
     backends: frozenset[str] = frozenset()
     omitted: bool = False
     refused: str = ""
@@ -198,6 +215,12 @@ class Obligation:
     def unused(self) -> tuple[Hypothesis, ...]:
         """The facts in scope that are not usable: first those of the proof, then those of the module."""
         return (*self.hidden, *self.around)
+
+    @property
+    def uncited_assumptions(self) -> tuple[Hypothesis, ...]:
+        """The constant assumptions of modules and theorems among the ``unused`` facts."""
+        around = self.around.assumptions if isinstance(self.around, ModuleFacts) else self.around
+        return tuple(h for h in (*self.hidden, *around) if h.is_assumption)
 
     @property
     def unused_assumptions(self) -> tuple[Hypothesis, ...]:

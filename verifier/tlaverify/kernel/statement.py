@@ -19,7 +19,7 @@ _FIELDS: Final = {
 _OWN: Final = tuple(
     f.name
     for f in fields(Obligation)
-    if f.compare and f.name not in ("place", "hidden", "around", "definitions", "visible", "rests_on")
+    if f.compare and f.name not in ("place", "hidden", "definitions", "visible", "rests_on")
 )
 """The fields of an obligation that are part of the digest."""
 
@@ -36,9 +36,9 @@ def obligation_digest(obligation: Obligation) -> str:
         value = getattr(obligation, name)
         if name == "hypotheses":
             out.append(f"tuple {len(value)}")
-            for hypothesis in map(_known, value):
-                out.append(hypothesis.text)
-                symbols.update(dict.fromkeys(hypothesis.symbols))
+            out += (_summarise(hypothesis, symbols) for hypothesis in value)
+        elif name == "declared":
+            out.append(_summarise(value, symbols))
         else:
             out += _written(value, symbols)
     todo = list(symbols)
@@ -52,36 +52,45 @@ def obligation_digest(obligation: Obligation) -> str:
     return _digest(out)
 
 
+_Shared = Definition | Hypothesis | Sequent | tuple[Symbol, ...]
+"""The parts that the obligations of a module share."""
+
+
 @dataclass(frozen=True, slots=True)
 class _Known:
-    """The text of a hypothesis, or the digest of a definition, with the defined symbols in it.
+    """The digest of a shared part, with the defined symbols in it.
 
     Holding the value prevents reuse of its id.
     """
 
-    value: Definition | Hypothesis
+    value: _Shared
     text: str
-    symbols: tuple[Symbol, ...]
+    symbols: dict[Symbol, None]
 
 
 _MAX_CACHED_DEFINITIONS: Final = 4_000
 """The cache holds several times the definitions of a module and the library.  It needs a limit because each
 keystroke in an editor creates new definitions."""
 _KNOWN: Final[dict[int, _Known]] = {}
-"""A cache of the definitions and hypotheses that obligations share.  The key is ``id(value)``, because
+"""A cache of the parts that obligations share.  The key is ``id(value)``, because
 ``==`` ignores some of their fields."""
 
 
-def _known(value: Definition | Hypothesis) -> _Known:
+def _known(value: _Shared) -> _Known:
     found = _KNOWN.get(id(value))
     if found is None:
         if len(_KNOWN) >= _MAX_CACHED_DEFINITIONS:
             _KNOWN.clear()
         symbols: dict[Symbol, None] = {}
-        lines = _written(value, symbols)
-        text = _digest(lines) if isinstance(value, Definition) else "\n".join(lines)
-        found = _KNOWN[id(value)] = _Known(value, text, tuple(symbols))
+        found = _KNOWN[id(value)] = _Known(value, _digest(_written(value, symbols)), symbols)
     return found
+
+
+def _summarise(value: _Shared, symbols: dict[Symbol, None]) -> str:
+    """The digest of a shared part.  Its defined symbols are added to ``symbols``."""
+    known = _known(value)
+    symbols.update(known.symbols)
+    return known.text
 
 
 def _digest(lines: list[str]) -> str:
@@ -121,6 +130,9 @@ def _written(value: object, symbols: dict[Symbol, None]) -> list[str]:
                 continue
             case Term() | Bound() | LetDef():
                 parts = node.__reduce__()[1]
+            case Sequent() if isinstance(value, Hypothesis):  # each citation of a lemma is a new Hypothesis
+                out.append(f"Sequent {_summarise(node, symbols)}")
+                continue
             case Hypothesis() | Sequent() | New() | Definition():
                 parts = tuple(getattr(node, name) for name in _FIELDS[type(node)])
             case tuple():

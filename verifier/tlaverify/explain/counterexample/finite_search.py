@@ -359,8 +359,8 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
     own = frozenset(obligation.declared)
     return [
         (h.name, h.statement)
-        for h in obligation.unused
-        if h.is_assumption and isinstance(h.statement, Term) and own & symbols_of(h.statement)
+        for h in obligation.uncited_assumptions
+        if isinstance(h.statement, Term) and own & symbols_of(h.statement)
     ]
 
 

@@ -30,6 +30,7 @@ from tlaverify.language.semantics.scope import (
     FactEntry,
     InstanceEntry,
     Interpreted,
+    KnownStatement,
     Meaning,
     Scope,
     Statement,
@@ -163,7 +164,7 @@ class _Instance(ModuleInstance):
             entry.keyword,
             entry.module,
             entry.path,
-            statement=map_terms(statement, self.term),
+            stated=KnownStatement(map_terms(statement, self.term), self._text(entry.text)),
             symbol=symbol,
             place=entry.place,
             params=(*self.params, *entry.params),
@@ -171,7 +172,6 @@ class _Instance(ModuleInstance):
             assumed=False,
             theorem=entry.theorem,
             library=entry.library,
-            text=self._text(entry.text),
             in_proof="<" in self.scope.origin,
         )
 

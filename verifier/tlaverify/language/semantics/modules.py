@@ -37,12 +37,14 @@ from tlaverify.language.semantics.scope import (
     FactEntry,
     Forward,
     InstanceEntry,
+    KnownStatement,
     ModuleEntry,
     OperatorInfo,
     Scope,
     StepEntry,
 )
 from tlaverify.language.semantics.table import Table
+from tlaverify.language.semantics.theorem_statement import TheoremStatement
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.walk import nodes
 
@@ -343,46 +345,36 @@ class _Module:
     def _theorem(self, unit: ast.Theorem, scope: Scope, ident: str) -> tuple[Scope, Unit]:
         if unit.name is not None:
             self.elab.check_new(unit.name, scope, unit.span)
-        before = scope
-        goal = unit.statement
-        self.elab.theorem_goal = goal.prove if isinstance(goal, ast.AssumeProve) else goal
-        opened, inner = statements.statement(self.elab, unit.statement, scope.at(f"{scope.origin}!{ident}"))
-        stated = statements.as_fact(opened)
-        if not isinstance(stated, Sequent):
-            inner = scope
-        text = statements.text_of(unit.statement, before, inner)
-        after, symbol = self._formula_symbol(unit.name, stated, scope)
+        stated = TheoremStatement(unit, scope, ident)
+        after, symbol = scope, None
+        # A proof cites few of the library's hundreds of theorems, and an ASSUME/PROVE defines no symbol.
+        # So those are elaborated when they are needed, which saves a tenth of the run after an edit.
+        if not (scope.library and isinstance(unit.statement, ast.AssumeProve)):
+            after, symbol = self._formula_symbol(unit.name, stated.statement, scope)
         place = scope.place(unit.span)
         entry = FactEntry(
             name=ident,
             keyword=unit.keyword,
             module=scope.module,
             path=scope.source.path,
-            statement=stated,
+            stated=stated,
             symbol=symbol,
             place=place,
             theorem=True,
             library=scope.library,
-            text=text,
         )
-        if unit.name is not None:
-            # In its own proof, the theorem's name may be used as a formula, but not as a fact.
-            own = replace(entry, theorem=False)
-            inner = (inner if symbol is None else after).bind(unit.name, own)
-            after = after.bind(unit.name, entry)
         made = TheoremUnit(
             id=ident,
             name=unit.name,
             keyword=unit.keyword,
-            statement=stated,
+            stated=stated,
             entry=entry,
             node=unit,
-            before=before,
-            inner=inner,
+            before=scope,
+            defined=after,
             place=place,
-            opened=opened,
         )
-        return after, made
+        return after if unit.name is None else after.bind(unit.name, entry), made
 
     def _refused(
         self, unit: ast.Theorem | ast.RefusedTheorem, scope: Scope, ident: str, why: str
@@ -404,13 +396,12 @@ class _Module:
             keyword=unit.keyword,
             module=scope.module,
             path=scope.source.path,
-            statement=term,
+            stated=KnownStatement(term, statements.text_of(unit.body, scope, scope)),
             symbol=symbol,
             place=place,
             assumed=True,
             theorem=False,
             library=scope.library,
-            text=statements.text_of(unit.body, scope, scope),
         )
         self.assumes.append(entry)
         if unit.name is not None:

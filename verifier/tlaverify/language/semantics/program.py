@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -16,6 +17,7 @@ from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, Instan
 from tlaverify.language.syntax import ast
 
 if TYPE_CHECKING:
+    from tlaverify.language.semantics.theorem_statement import TheoremStatement
     from tlaverify.language.syntax.source import Source
 
 
@@ -55,26 +57,41 @@ class AssumedUnit:
     place: Place
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@dataclass(frozen=True, eq=False)
 class TheoremUnit:
     """A theorem.  ``id`` is its name, or ``line 12`` if it has none (``line 12#2`` for a second one there).
 
-    before  the scope before the theorem, in which ``node.statement`` was elaborated.  It contains the facts
-            and definitions that the proof may use.
-    inner   ``before`` with the NEW symbols of the statement's ASSUME: the scope of the proof.
-    opened  the statement with the symbols of ``inner``.  In ``statement``, an ASSUME/PROVE is closed.
+    before   the scope before the theorem, in which ``node.statement`` is elaborated.  It contains the facts
+             and definitions that the proof may use.
+    defined  ``before`` with the definition of the theorem's name as a formula, if it has one.
     """
 
     id: str
     name: str | None
     keyword: str
-    statement: Term | Sequent
+    stated: TheoremStatement
     entry: FactEntry
     node: ast.Theorem
     before: Scope
-    inner: Scope
+    defined: Scope
     place: Place
-    opened: Term | Sequent
+
+    @property
+    def statement(self) -> Term | Sequent:
+        """The statement as it is cited: an ASSUME/PROVE is closed."""
+        return self.stated.statement
+
+    @property
+    def opened(self) -> Term | Sequent:
+        """The statement with the symbols of ``inner``."""
+        return self.stated.opened
+
+    @cached_property
+    def inner(self) -> Scope:
+        """``before`` with the NEW symbols of the statement's ASSUME: the scope of the proof."""
+        inner = self.stated.inner if isinstance(self.opened, Sequent) else self.defined
+        # In its own proof, the theorem's name may be used as a formula, but not as a fact.
+        return inner if self.name is None else inner.bind(self.name, replace(self.entry, theorem=False))
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
 from tlaverify.kernel.sequent import Definition, Place, Sequent
 from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
@@ -160,6 +160,28 @@ class Meaning:
         return tuple(p.arity for p in self.term.params) if isinstance(self.term, Lambda) else ()
 
 
+class Stated(Protocol):
+    """What a theorem or an assumption states.  It may be elaborated only when it is first needed."""
+
+    @property
+    def statement(self) -> Statement:
+        """The formula that a citation provides.
+
+        For a theorem of an instance, this is ``the module's ASSUMEs => the theorem``.
+        """
+
+    @property
+    def text(self) -> Text | None:
+        """The text in which references to its subexpressions are resolved."""
+
+
+class KnownStatement(NamedTuple):
+    """A ``Stated`` that is elaborated already."""
+
+    statement: Statement
+    text: Text | None
+
+
 @dataclass(frozen=True, slots=True, eq=False)
 class FactEntry:
     """A named ASSUME, AXIOM or theorem.
@@ -170,8 +192,6 @@ class FactEntry:
     path        that module's file.
     params      the parameters of the instance(s) that it comes from (BOUND symbols, free in the statement);
                 ``limits`` are the maximal levels of their values.
-    statement   the formula that a citation provides; for a theorem of an instance, this is ``the module's
-                ASSUMEs => the theorem``.
     symbol      represents the formula if the name is used as an operator (None for ASSUME/PROVE).
     assumed     it is an ASSUME/AXIOM of this module or of an extended one, so that it may be used.  False for
                 a theorem, and for an ASSUME of an instantiated module, which is not a fact.
@@ -184,7 +204,7 @@ class FactEntry:
     keyword: str
     module: str
     path: str
-    statement: Statement
+    stated: Stated
     symbol: Symbol | None
     place: Place
     params: tuple[Symbol, ...] = ()
@@ -192,9 +212,16 @@ class FactEntry:
     assumed: bool = False
     theorem: bool = True
     library: bool = False
-    text: Text | None = None
     local: bool = False
     in_proof: bool = False
+
+    @property
+    def statement(self) -> Statement:
+        return self.stated.statement
+
+    @property
+    def text(self) -> Text | None:
+        return self.stated.text
 
     @property
     def arities(self) -> tuple[int, ...]:

@@ -423,8 +423,8 @@ def _result_from(obligation: Obligation, stored: object, key: str) -> Result | N
 
 def _statement(obligation: Obligation) -> str:
     """The statement of an obligation, with the assumptions that a counterexample must satisfy."""
-    assumed = tuple(h for h in obligation.unused if h.is_assumption)
-    return obligation_digest(replace(obligation, hypotheses=(*obligation.hypotheses, *assumed)))
+    facts = (*obligation.hypotheses, *obligation.uncited_assumptions)
+    return obligation_digest(replace(obligation, hypotheses=facts))
 
 
 def _list_key(identity: str, path: Path, roots: Sequence[Path], state: str) -> str:
