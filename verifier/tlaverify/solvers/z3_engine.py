@@ -92,7 +92,7 @@ class Z3Engine:
             shared.left -= 1
             shared.context.execute_silently("(push)")
             outcome = self._ask(shared.context, request, started, request.text.removeprefix(_LOGIC))
-            if outcome.answer is Answer.UNSAT:
+            if outcome.answer is Answer.UNSAT or outcome.cause is Cause.INCOMPLETE:
                 shared.context.execute_silently("(pop)")
             else:  # an interrupted search may leave traces
                 self._end_sharing()
@@ -141,8 +141,8 @@ class Z3Engine:
         lines = []
         if request.core:
             lines.append("(set-option :produce-unsat-cores true)")
-        if request.model:
-            lines.append("(set-option :produce-models true)")
+        # By default, Z3 builds a model even after "unknown".  That takes 5 % of the time of failing queries.
+        lines.append(f"(set-option :produce-models {option_text(request.model)})")
         options = [(name, request.seed) for name in self._driver.seed_options]
         for name, value in (*self._driver.options, *options, *request.options):
             lines.append(f"(set-option :{name} {option_text(value)})")

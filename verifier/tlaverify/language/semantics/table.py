@@ -21,11 +21,6 @@ class Table(Mapping[K, V], Generic[K, V]):
     def __init__(self, layers: tuple[dict[K, V], ...] = ()) -> None:
         self._layers = layers
 
-    @property
-    def layers(self) -> tuple[Mapping[K, V], ...]:
-        """The layers, oldest first.  They never change, and related tables share most of them."""
-        return self._layers
-
     def with_(self, items: Mapping[K, V]) -> Table[K, V]:
         """This table and ``items``, which take precedence."""
         if not items:
@@ -52,7 +47,8 @@ class Table(Mapping[K, V], Generic[K, V]):
     def __contains__(self, key: object) -> bool:
         return any(key in layer for layer in self._layers)
 
-    def _flat(self) -> dict[K, V]:
+    def as_dict(self) -> dict[K, V]:
+        """A copy with one layer."""
         out: dict[K, V] = {}
         for layer in self._layers:
             out.update(layer)
@@ -60,10 +56,10 @@ class Table(Mapping[K, V], Generic[K, V]):
 
     def items(self) -> ItemsView[K, V]:
         """The items, without a look-up for each key."""
-        return self._flat().items()
+        return self.as_dict().items()
 
     def __iter__(self) -> Iterator[K]:
-        return iter(self._flat())
+        return iter(self.as_dict())
 
     def __len__(self) -> int:
-        return len(self._flat())
+        return len(self.as_dict())

@@ -10,7 +10,6 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from math import inf
 from typing import Final
 
 from tlaverify.encodings.encode import encode_named, hypotheses_of
@@ -61,6 +60,7 @@ class Hinting:
         self._step: Pass | None = None
         self._hint: Hint | None = None
         self._new = False
+        self._announced = time.monotonic()
         self.late: Pass | None = None
         """The late pass that has proved the obligation by itself."""
 
@@ -74,24 +74,26 @@ class Hinting:
         if self._tools.plan.drivers[step.solver].engine != "z3":
             return None
         self._step = step
-        hints, learn = self._tools.hints, self._tools.plan.learn
-        if not learn and hints.whole(self._obligation):
+        if self._tools.plan.learn:
+            return self._prove_and_learn(step)
+        hints = self._tools.hints
+        hint, worth_learning = hints.find(self._obligation), hints.worth_learning(self._obligation)
+        if (hint is None and not worth_learning) or hints.whole(self._obligation):
             return None
-        hint = None if learn else hints.find(self._obligation)
         found = None if hint is None else self._prove_from_hint(step, hint)
         if found is not None:
             self._hint = hint
             return found
-        return self._prove_and_learn(step) if learn or hints.worth_learning(self._obligation) else None
+        return self._prove_and_learn(step) if worth_learning else None
 
-    def prove_in_shared_context(
-        self, step: Pass, queries: Callable[[], Sequence[Query]]
-    ) -> HintedProof | None:
+    def may_share_context(self, step: Pass) -> bool:
+        """Whether ``prove_in_shared_context`` is worth a try before this pass."""
+        return step is self._step and not self._tools.plan.trial
+
+    def prove_in_shared_context(self, step: Pass, queries: Sequence[Query]) -> HintedProof | None:
         """Try the pass's own queries with a tiny budget.  Most take less time than a new context does."""
-        if step is not self._step or self._tools.plan.trial:
-            return None
-        seconds = min(step.budget / 10, _SHARED_BUDGET_S)
-        return self._conclude_proof(step, made, seconds, 0.0, hinted=False) if (made := queries()) else None
+        seconds = min(self._whole_budget(step) / 10, step.budget, _SHARED_BUDGET_S)
+        return self._conclude_proof(step, queries, seconds, 0.0, hinted=False) if queries else None
 
     def late_pass(self, step: Pass) -> Pass | None:
         """The pass that the hints name, if ``step`` is the first pass that takes hints."""
@@ -175,12 +177,12 @@ class Hinting:
         units = plan.drivers[step.solver].units(seconds)
         attempts: list[Attempt] = []
         answered: list[tuple[Query, Outcome]] = []
-        announced = -inf
         for query in queries:
-            # Most queries take a millisecond, and each message wakes the parent.  Its guard allows a minute.
-            if plan.timeout is not None or time.monotonic() > announced + 1:
+            # Most queries take a millisecond, and each message wakes the parent.  Its guard allows a minute,
+            # and it attributes a death without an announced attempt to the hints.
+            if plan.timeout is not None or time.monotonic() > self._announced + 1:
                 self._on_query(seconds)
-                announced = time.monotonic()
+                self._announced = time.monotonic()
             request = Request(
                 query.text,
                 budget=units,

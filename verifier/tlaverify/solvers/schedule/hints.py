@@ -53,10 +53,11 @@ class _File(NamedTuple):
 
 
 class _Keys:
-    """The digests of one obligation.  Its proof asks for each of them several times."""
+    """The digests of one obligation, and its row in the cache.  Its proof asks for each several times."""
 
-    def __init__(self, obligation: Obligation) -> None:
+    def __init__(self, obligation: Obligation, cache: Cache | None) -> None:
         self.obligation: Final = obligation
+        self._cache: Final = cache
 
     @cached_property
     def statement(self) -> str:
@@ -65,6 +66,11 @@ class _Keys:
     @cached_property
     def form(self) -> str:
         return form_digest(self.obligation)
+
+    @cached_property
+    def noted(self) -> str:
+        """The cached hint with its marks, as it was before this proof."""
+        return "" if self._cache is None else self._cache.get_hint(self.statement)
 
 
 class Hints:
@@ -82,7 +88,8 @@ class Hints:
     def find(self, obligation: Obligation) -> Hint | None:
         """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
         key = self._keys(obligation).statement
-        own = parse_hints(f"{key} {self._read_cached_hint(key).rstrip(_CHANGED)}")
+        cached = self._keys(obligation).noted.rstrip(_CHANGED)
+        own = parse_hints(f"{key} {cached}") if cached else {}
         files = (file.hints for file in self._files(obligation))
         found = (hints.get(key) for hints in chain((own,), files))
         return next((hint for hint in found if hint is not None), None)
@@ -99,27 +106,27 @@ class Hints:
 
     def keep_whole(self, obligation: Obligation) -> None:
         """Record in the cache that unhinted queries proved the obligation under these definitions."""
-        if self.cache is not None and not self.whole(obligation):
-            self.cache.put_hint(self._keys(obligation).form, _WHOLE)
-            if not self.worth_learning(obligation):
-                key = self._keys(obligation).statement
-                self.cache.put_hint(key, self._read_cached_hint(key) + _CHANGED)
+        if self.cache is None:
+            return
+        keys = self._keys(obligation)
+        if keys.noted and self.whole(obligation):
+            return
+        self.cache.put_hint(keys.form, _WHOLE)
+        if not self.worth_learning(obligation):
+            self.cache.put_hint(keys.statement, keys.noted + _CHANGED)
 
     def whole(self, obligation: Obligation) -> bool:
         """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
-        return self.cache is not None and self._read_cached_hint(self._keys(obligation).form) == _WHOLE
+        return self.cache is not None and self.cache.get_hint(self._keys(obligation).form) == _WHOLE
 
     def worth_learning(self, obligation: Obligation) -> bool:
         """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
-        return self._read_cached_hint(self._keys(obligation).statement).endswith(2 * _CHANGED)
+        return self._keys(obligation).noted.endswith(2 * _CHANGED)
 
     def _keys(self, obligation: Obligation) -> _Keys:
         if self._latest is None or self._latest.obligation is not obligation:
-            self._latest = _Keys(obligation)
+            self._latest = _Keys(obligation, self.cache)
         return self._latest
-
-    def _read_cached_hint(self, key: str) -> str:
-        return "" if self.cache is None else self.cache.get_hint(key)
 
     def _files(self, obligation: Obligation) -> Iterator[_File]:
         module = obligation.id.partition("!")[0]

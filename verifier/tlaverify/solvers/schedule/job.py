@@ -11,6 +11,7 @@ from tlaverify.kernel.verdict import Error, Unknown, Verdict
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.pool import Death, death
 from tlaverify.solvers.schedule.cancel import Cancellation
+from tlaverify.solvers.schedule.hinted import HINT
 from tlaverify.solvers.schedule.result import Attempt, Result, WorkerSpan, result_for
 from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
@@ -106,10 +107,7 @@ class ObligationJob:
         if worker != self._worker:
             self._worker, self._began = worker, self._clock()
         try:
-            if worker:
-                message = self._sender.pack(self._obligation, worker)
-            else:
-                message = self._sender.pack_alone(self._obligation)
+            message = self._sender.pack(self._obligation, worker)
             return pickle_message(Task(message, tuple(self._prior), self._plan))
         except Exception:
             self._sender.forget(worker)
@@ -140,11 +138,12 @@ class ObligationJob:
             return True
         self._deaths += 1
         if self._current is None:
-            # The worker died between two attempts, or before the first.  There is no attempt to skip, so the
-            # number of repetitions is limited.
+            # The worker died while it used hints, which it does not announce, or between two attempts.  The
+            # next one uses no hints.  There is nothing else to skip, so the number of repetitions is limited.
             if self._deaths > 2:
                 self._give_up(Unknown(f"the worker crashed: {death(how, detail)[1]}"))
                 return False
+            self._prior.append(record_death(Attempt(HINT, HINT), how, detail))
             return True
         self._prior.append(record_death(self._current, how, detail))
         self._current = None

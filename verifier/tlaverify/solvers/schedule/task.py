@@ -229,9 +229,9 @@ class PortfolioRun:
             found = self._run_isolated(late)
         if found is not None:
             self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
-        elif (
-            found := self.hinting.prove_in_shared_context(step, lambda: self._queries(step).queries)
-        ) is None:
+        elif self.hinting.may_share_context(step):
+            found = self.hinting.prove_in_shared_context(step, self._queries(step, announce=False).queries)
+        if found is None:
             return None
         self.attempts.extend(found.attempts)
         self.encode_seconds += found.encode_seconds
@@ -400,12 +400,14 @@ class PortfolioRun:
             plan.cache.put(key, outcome)
         return outcome, kept
 
-    def _queries(self, step: Pass) -> _Encoded:
+    def _queries(self, step: Pass, announce: bool = True) -> _Encoded:
+        """Encode the obligation for the pass.  If the worker dies unannounced, the next one encodes again."""
         made = self.made.get(step.encoding)
         if made is not None:
             return made
         attempt = Attempt(step.name, step.encoding)
-        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
+        if announce:
+            self.progress(Started(attempt), ENCODER_TIMEOUT_S)
         started = time.process_time()
         try:
             if self.written > self.tools.plan.portfolio.total / 2:
