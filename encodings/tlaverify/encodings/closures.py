@@ -7,8 +7,10 @@ largest subterms without x.  So expressions with equal subterms are equal by con
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from functools import cache
+from typing import Any, Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.smt import INT, Expr, U
@@ -38,6 +40,8 @@ class Closures:
 
     def __init__(self) -> None:
         self._names: dict[tuple[str, tuple[Expr, ...]], str] = {}
+        # A shape depends on no query, so this cache is not among the tables that are rewound.
+        self._shape_of: Final = cache(_find_shape)
 
     @property
     def tables(self) -> tuple[dict[Any, Any], ...]:
@@ -46,10 +50,7 @@ class Closures:
 
     def name(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
         """The closure of ``bodies`` over ``x``; closures of different ``kind`` never share a symbol."""
-        parts: dict[Expr, Expr] = {}
-        own = smt.var("x", x.sort)
-        keep = frozenset((x,))
-        shapes = tuple(smt.canonical(smt.replace(_abstract(b, keep, parts), {x: own})) for b in bodies)
+        shapes, parts = self._shape_of(x, bodies)
         key = (kind, shapes)
         known = self._names.get(key)
         name = known or f"{kind}!{len(self._names)}"
@@ -59,10 +60,18 @@ class Closures:
             term=smt.app(name, tuple(parts), U),
             shape=smt.app(name, params, U),
             params=params,
-            x=own,
+            x=smt.var("x", x.sort),
             bodies=shapes,
             fresh=known is None,
         )
+
+
+def _find_shape(x: Expr, bodies: tuple[Expr, ...]) -> tuple[tuple[Expr, ...], Mapping[Expr, Expr]]:
+    """The bodies with standard variables, and the variable for each subterm that was taken out."""
+    parts: dict[Expr, Expr] = {}
+    keep, standard = frozenset((x,)), {x: smt.var("x", x.sort)}
+    shapes = tuple(smt.canonical(smt.replace(_abstract(b, keep, parts), standard)) for b in bodies)
+    return shapes, parts
 
 
 def _abstract(e: Expr, keep: frozenset[Expr], parts: dict[Expr, Expr]) -> Expr:

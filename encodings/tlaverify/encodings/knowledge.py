@@ -50,10 +50,14 @@ class Knowledge:
 
     def forget_after(self, assumed: int) -> None:
         """Drop all lasting assumptions but the first ``assumed``."""
-        while len(self._assumed) > assumed:
-            part = self._assumed.pop()
+        parts = self._assumed[assumed:][::-1]
+        if not parts:
+            return
+        del self._assumed[assumed:]
+        for part in parts:
             self._forget(part)
-            with self.at_top():
+        with self.at_top():
+            for part in parts:
                 self._forget(part)
 
     def assuming(self, e: Expr) -> _Assumption:

@@ -31,7 +31,13 @@ class Lemmas:
         operators = tuple(v for v in values if isinstance(v, Lambda))
         formula = _formula(name, operators)
         self.stated.add(formula)
-        return rules.instantiate(rules.assume(formula), values[len(operators) :])
+        return _instantiate(formula, values[len(operators) :])
+
+
+@lru_cache(1024)  # the steps of a proof speak of the same sets
+def _instantiate(formula: Term, values: tuple[Term, ...]) -> Fact:
+    with at_most(sys.maxsize, "instantiate a lemma"):  # the caller's budget must not depend on what is cached
+        return rules.instantiate(rules.assume(formula), values)
 
 
 @lru_cache(256)

@@ -1,18 +1,18 @@
 """Expand definitions and action notation, and distribute primes and temporal operators.
 
-The obligations of a module share many terms.  Results are cached by the term and its relevant visible
-definitions, so that each is computed once.
+The obligations of a module share many terms.  A result depends only on the term, on the definitions that it
+uses, and on which of these are visible.  It is cached under this key, so that each is computed once.
 """
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from collections.abc import Mapping
-from typing import Final
+from typing import Final, NamedTuple
 
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import children, map_children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Symbol, Term, is_builtin_of
+from tlaverify.kernel.term import Level, Symbol, Term, is_builtin_of
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.enabled import expand_composition, expand_enabled
@@ -22,8 +22,13 @@ from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.obligations.temporal.distribute import distribute_modalities
 
-_MAX_SCOPES: Final = 8
 _MAX_CACHED_TERMS: Final = 20_000
+
+_Definitions = frozenset[Definition]
+
+_distributed: Final[dict[tuple[Term, _Definitions, frozenset[Symbol], bool, bool], Term]] = {}
+_first_order: Final[dict[tuple[Term, _Definitions], bool]] = {}
+_symbols: Final[dict[Term, frozenset[Symbol]]] = {}
 
 
 class Distributor:
@@ -54,9 +59,9 @@ class Distributor:
         """
         if _is_compound(term) and not (self._enabled or self._composition):
             return map_children(term, self.distribute)
-        # the result depends on the definitions that the term uses, directly or not, and on which are visible
-        key = term, self._scope.reached(term) & self._visible, self._enabled, self._composition
-        known = self._scope.done.get(key)
+        uses = self._scope.uses(term)
+        key = term, uses.definitions, uses.symbols & self._visible, self._enabled, self._composition
+        known = _distributed.get(key)
         if known is not None:
             return known
         with at_most(MAX_STEPS, WRITE_OUT):
@@ -65,26 +70,31 @@ class Distributor:
                 out = expand_composition(out, self._definitions)
             if self._enabled:
                 out = expand_enabled(out, self._definitions)
-            out = distribute_modalities(distribute_prime(expand_actions(out), self._definitions))
-        if len(self._scope.done) >= _MAX_CACHED_TERMS:
-            self._scope.done.clear()
-        self._scope.done[key] = out
+            level = Levels().of(out)
+            if level is not Level.CONSTANT:
+                out = distribute_prime(expand_actions(out), self._definitions)
+            if level is Level.TEMPORAL:
+                out = distribute_modalities(out)
+        if len(_distributed) >= _MAX_CACHED_TERMS:
+            _distributed.clear()
+        _distributed[key] = out
         return out
 
     def first_order(self, term: Term) -> bool:
         """Whether nothing in the term, which is a result of ``distribute``, has to be made opaque."""
-        known = self._scope.first_order.get(term)
+        key = term, self._scope.uses(term).definitions
+        known = _first_order.get(key)
         if known is None:
-            if len(self._scope.first_order) >= _MAX_CACHED_TERMS:
-                self._scope.first_order.clear()
+            if len(_first_order) >= _MAX_CACHED_TERMS:
+                _first_order.clear()
             with at_most(MAX_STEPS, WRITE_OUT):
-                known = self._scope.first_order[term] = self._hides_nothing(term)
+                known = _first_order[key] = self._hides_nothing(term)
         return known
 
     def _hides_nothing(self, term: Term) -> bool:
         if _is_compound(term):
             return all(map(self.first_order, children(term)))
-        return Opaque(self._definitions).hide(term) is term
+        return Opaque(self._definitions).hide(term) == term
 
     def expands(self, symbol: Symbol) -> bool:
         """Whether the symbol's definition is visible."""
@@ -92,7 +102,7 @@ class Distributor:
 
     def reaches(self, term: Term, symbol: Symbol) -> bool:
         """Whether the term uses the symbol, directly or through definitions."""
-        return symbol in self._scope.reached(term)
+        return symbol in self._scope.uses(term).symbols
 
 
 def _is_compound(term: Term) -> bool:
@@ -100,54 +110,57 @@ def _is_compound(term: Term) -> bool:
     return is_builtin_of(term, ("/\\", "=>")) and not term.free
 
 
+class _Uses(NamedTuple):
+    """The symbols that a term uses, directly or through definitions, and the definitions of these."""
+
+    symbols: frozenset[Symbol]
+    definitions: _Definitions
+
+
 class _Scope:
-    """The results for one mapping of definitions; it keeps the mapping alive, because its id is the key."""
+    """Finds what terms use under one mapping of definitions."""
 
     def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
         self.definitions: Final = definitions
-        self.done: Final[dict[tuple[Term, frozenset[Symbol], bool, bool], Term]] = {}
-        self.first_order: Final[dict[Term, bool]] = {}
-        self._symbols: dict[Term, frozenset[Symbol]] = {}
-        self._reached: dict[Symbol, frozenset[Symbol]] = {}
-        self._reached_by: dict[Term, frozenset[Symbol]] = {}
+        self._of_symbols: dict[Symbol, _Uses] = {}
+        self._of_terms: dict[Term, _Uses] = {}
 
-    def reached(self, term: Term) -> frozenset[Symbol]:
-        """The symbols that the term uses, directly or through definitions."""
-        known = self._reached_by.get(term)
+    def uses(self, term: Term) -> _Uses:
+        known = self._of_terms.get(term)
         if known is None:
-            if len(self._reached_by) >= _MAX_CACHED_TERMS:
-                self._reached_by.clear()
-                self._symbols.clear()
-            own = symbols_of(term, self._symbols)
-            known = self._reached_by[term] = own.union(*map(self._from, own))
+            if len(self._of_terms) >= _MAX_CACHED_TERMS:
+                self._of_terms.clear()
+            if len(_symbols) >= 5 * _MAX_CACHED_TERMS:  # it has an entry for each subterm
+                _symbols.clear()
+            parts = [self._follow(symbol) for symbol in symbols_of(term, _symbols)]
+            symbols = frozenset[Symbol]().union(*(part.symbols for part in parts))
+            definitions = _Definitions().union(*(part.definitions for part in parts))
+            known = self._of_terms[term] = _Uses(symbols, definitions)
         return known
 
-    def _from(self, symbol: Symbol) -> frozenset[Symbol]:
-        known = self._reached.get(symbol)
+    def _follow(self, symbol: Symbol) -> _Uses:
+        known = self._of_symbols.get(symbol)
         if known is not None:
             return known
-        out: set[Symbol] = set()
-        todo = [symbol]
+        symbols, definitions, todo = {symbol}, [], [symbol]
         while todo:
             definition = self.definitions.get(todo.pop())
             if definition is not None:
-                new = symbols_of(definition.body, self._symbols) - out
-                out |= new
+                definitions.append(definition)
+                new = symbols_of(definition.body, _symbols) - symbols
+                symbols |= new
                 todo.extend(new)
-        self._reached[symbol] = frozenset(out)
-        return self._reached[symbol]
+        self._of_symbols[symbol] = _Uses(frozenset(symbols), frozenset(definitions))
+        return self._of_symbols[symbol]
 
 
-_scopes: OrderedDict[int, _Scope] = OrderedDict()
+_latest: Final[list[_Scope]] = []
+"""The scope of the last obligation, if any: successive obligations mostly have the same."""
 
 
 def _scope(definitions: Mapping[Symbol, Definition]) -> _Scope:
-    key = id(definitions)
-    found = _scopes.get(key)
-    if found is None:
-        found = _scopes[key] = _Scope(definitions)
-        if len(_scopes) > _MAX_SCOPES:
-            _scopes.popitem(last=False)
-    else:
-        _scopes.move_to_end(key)
-    return found
+    scope = _latest[0] if _latest else None
+    if scope is None or scope.definitions is not definitions:
+        scope = _Scope(definitions)
+        _latest[:] = [scope]
+    return scope

@@ -10,6 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import lru_cache
+from typing import Final
 
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.rewrite import replace_terms, with_symbols
@@ -27,7 +29,11 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
+from tlaverify.kernel.work import at_most
 from tlaverify.obligations.replace import symbols_of
+
+_MAX_STEPS: Final = 4_000_000
+"""The largest number of steps for quantifying one sequent: as many as a whole obligation may take."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,21 +91,26 @@ def has_schema(sequent: Sequent) -> bool:
 
 def close(schema: Schema, hidden: Hidden) -> Term | None:
     """The universal closure over the declared symbols of arity 0; None if an opaque symbol hides one."""
-    own = [e.symbol for e in schema.elements if isinstance(e, New) and e.symbol.arity == 0]
-    formula = schema.goal
-    for element in reversed(schema.elements):
-        if isinstance(element, New):
-            if element.symbol.arity:
-                continue
-            formula = _forall(element, formula)
-        else:
-            formula = implication((element,), formula)
-    out = symbols_of(formula)
-    covered = frozenset(own)
-    for symbol in out:
+    formula, symbols = _quantify(schema)
+    covered = {e.symbol for e in schema.elements if isinstance(e, New) and e.symbol.arity == 0}
+    for symbol in symbols:
         if symbol in covered or not covered.isdisjoint(hidden(symbol)):
             return None
     return formula
+
+
+@lru_cache(256)  # many steps of a module cite the same lemmas
+def _quantify(schema: Schema) -> tuple[Term, frozenset[Symbol]]:
+    """The schema as a formula, and the symbols that are left in it."""
+    formula = schema.goal
+    # The caller's budget must not depend on what is cached.
+    with at_most(_MAX_STEPS, "convert a cited ASSUME/PROVE to a formula"):
+        for element in reversed(schema.elements):
+            if not isinstance(element, New):
+                formula = implication((element,), formula)
+            elif not element.symbol.arity:
+                formula = _forall(element, formula)
+    return formula, symbols_of(formula)
 
 
 def implication(premises: tuple[Term, ...], conclusion: Term) -> Term:

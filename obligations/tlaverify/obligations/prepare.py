@@ -82,7 +82,9 @@ class _Preparation:
         """The first-order form of one term."""
         out = self.distributed(term)
         if not self._distributor.first_order(out):
-            out = self._opaque.hide(self._specialiser.specialise(out))
+            out = self._specialiser.specialise(out)
+            if not self._distributor.first_order(out):
+                out = self._opaque.hide(out)
         # after ENABLED is expanded, it is compared with facts that have quantifiers for the next values
         return eliminate_all(out) if "expandenabled" in self._obligation.backends else out
 

@@ -14,10 +14,12 @@ from tlaverify.encodings import encode as encoding
 from tlaverify.encodings import smt
 from tlaverify.encodings.encode import encode
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
 from tlaverify.language.semantics.load import load_module
-from tlaverify.obligations import distributed
 from tlaverify.obligations.generate import generate
-from tlaverify.solvers.schedule.wire import MAX_SCOPES, Receiver, Sender
+from tlaverify.obligations.prepare import prepare
+from tlaverify.solvers.schedule import wire
+from tlaverify.solvers.schedule.wire import Receiver, Sender
 
 THEOREMS = 40
 
@@ -94,27 +96,42 @@ def test_a_symbol_that_comes_again_is_one_object(obligations: list[Obligation]) 
     assert [*map(id, first)] == [*map(id, second)] and {*first} == obligations[0].visible != set()
 
 
-def test_few_scopes_are_kept(obligations: list[Obligation]) -> None:
+def test_a_worker_gets_shared_parts_as_the_same_objects(obligations: list[Obligation]) -> None:
     sender, receiver = Sender(), Receiver()
-    for obligation in obligations:
-        parcel = pickle.loads(pickle.dumps(sender.pack(obligation, 1)))
-        got = receiver.unpack(parcel)
-        assert got.definitions == dict(obligation.definitions) and got.visible == obligation.visible
-        assert [q.text for q in encode(got, "typed-def")] == [q.text for q in encode(obligation, "typed-def")]
-    assert len({id(o.definitions) for o in obligations}) == THEOREMS > MAX_SCOPES
-    assert len(receiver._scopes) <= MAX_SCOPES and len(sender._scopes) <= MAX_SCOPES
-    assert len(distributed._scopes) <= distributed._MAX_SCOPES
-    names = {symbol for o in obligations for symbol in o.definitions}
-    assert len(receiver._entries) == len(names)  # each definition was sent once
+    received = [receiver.unpack(sender.pack(obligation, 1)) for obligation in obligations]
+    for got, sent in zip(received, obligations, strict=True):
+        assert got.definitions == dict(sent.definitions) and got.visible == sent.visible
+        assert [q.text for q in encode(got, "typed-def")] == [q.text for q in encode(sent, "typed-def")]
+    (symbol,) = received[0].visible
+    assert received[0].definitions[symbol] is received[-1].definitions[symbol]
 
 
 def test_a_message_does_not_grow_with_the_definitions_in_scope(obligations: list[Obligation]) -> None:
-    """Each definition goes once, and its number with the log2(n) layers that it comes to stand in."""
     sender = Sender()
-    parcels = [sender.pack(obligation, 1) for obligation in obligations]
-    definitions = obligations[-1].definitions
-    first = len(obligations[0].definitions)
-    assert sum(len(p.fresh) for p in parcels) == len(definitions) == first + THEOREMS - 1
-    total = sum(len(members or ()) for p in parcels for _, members in p.layers or ())
-    assert total <= first + (THEOREMS + first) * THEOREMS.bit_length()
-    assert max(len(p.layers or ()) for p in parcels) <= len(definitions).bit_length()
+    first, *later = (len(sender.pack(obligation, 1).data) for obligation in obligations)
+    alone = len(sender.pack(obligations[-1], 0).data)
+    assert alone > first and sum(later) / len(later) < alone / 5
+
+
+def test_both_sides_forget_a_long_stream(
+    obligations: list[Obligation], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(wire, "MAX_STREAM_BYTES", 0)
+    sender, receiver = Sender(), Receiver()
+    messages = [sender.pack(obligation, 1) for obligation in 3 * obligations]
+    assert 1 < sum(message.first for message in messages) < THEOREMS
+    digests = [obligation_digest(receiver.unpack(message)) for message in messages]
+    assert digests == [obligation_digest(obligation) for obligation in 3 * obligations]
+
+
+def test_a_cached_expansion_is_not_used_for_another_definition(tmp_path: Path) -> None:
+    """The twins differ only in a definition that the goal reaches indirectly."""
+    goals = []
+    for limit in ("1", "0", "1"):
+        path = tmp_path / "Twin.tla"
+        body = f"Limit == {limit}\nBelow(n) == n < Limit\nTHEOREM Below(0) BY DEF Below, Limit"
+        path.write_text(f"---- MODULE Twin ----\nEXTENDS Integers\n{body}\n====\n", encoding="utf-8")
+        program = load_module(path)
+        (theorem,), _ = generate(program.main, program)
+        goals.append(repr(prepare(theorem.obligations[0]).goal))
+    assert goals == ["<(0, 1)", "<(0, 0)", "<(0, 1)"]

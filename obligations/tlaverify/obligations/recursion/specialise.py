@@ -16,15 +16,18 @@ applies to the variable ``queue``.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Final
 
 from tlaverify.kernel.binders import abstract_subterms, fresh, lambda_, open_lambda
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import canonical, map_children, substitute, subterms
+from tlaverify.kernel.rewrite import canonical, children, map_children, substitute, subterms
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Lambda, LetDef, Level, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.work import at_most
+from tlaverify.obligations.expand import MAX_STEPS, WRITE_OUT
 from tlaverify.obligations.opaque import BOOLEAN, OTHER
 from tlaverify.obligations.prime import distribute_prime
 
@@ -47,6 +50,8 @@ class Specialiser:
     @checked_pass()
     def specialise(self, term: Term) -> Term:
         """The term with first-order forms where they exist; its definitions must have been expanded."""
+        if not _has_lambda_or_prime(term):
+            return term
         out = map_children(term, self.specialise)
         if is_builtin(out, "'") and isinstance(out.args[0], Apply) and self._is_own(out.args[0].op):
             return distribute_prime(out, self._given)  # the prime stopped at the operator argument
@@ -58,18 +63,12 @@ class Specialiser:
         return (self._first_order if definition.recursive else self._uninterpreted)(out, definition) or out
 
     def _uninterpreted(self, call: Apply, definition: Definition) -> Term | None:
-        """The call as a function of its value arguments, and of the values that its LAMBDAs use.
-
-        The operator has constant level, so only a LAMBDA could evaluate an argument in another state.
-        """
-        lifted, values = abstract_subterms(call, _is_value, shared=False)
-        operators = open_lambda(lifted, rigid=True)[1]
-        assert isinstance(operators, Apply)
-        if lifted.free or not all(
-            _is_function_of_values(a) if isinstance(a, Lambda) else is_rigid(a) for a in operators.args
-        ):
+        """The call as a function of its value arguments, and of the values that its LAMBDAs use."""
+        lifted = _lift_values(call)
+        if lifted is None:
             return None
-        if (key := canonical(lifted)) not in self._specialised:
+        key, values = lifted
+        if key not in self._specialised:
             name = f"{call.op.name}$${len(self._specialised) + 1}"  # Opaque's names have one $
             scope = BOOLEAN if is_formula(definition.body) else OTHER
             self._specialised[key] = Symbol(name, Kind.OPAQUE, len(values), Level.CONSTANT, scope)
@@ -105,6 +104,28 @@ class Specialiser:
             closed, leibniz = lambda_(params, body), (True,) * len(params)
             self.definitions[symbol] = Definition(symbol, closed.params, closed.body, leibniz, True)
         return Apply(symbol, (*values, *others))
+
+
+@lru_cache(20_000)
+def _has_lambda_or_prime(term: Term) -> bool:
+    return isinstance(term, Lambda) or is_builtin(term, "'") or any(map(_has_lambda_or_prime, children(term)))
+
+
+@lru_cache(1024)  # the steps of a proof repeat the same calls
+def _lift_values(call: Apply) -> tuple[Term, tuple[Term, ...]] | None:
+    """The canonical pattern of a call of a constant operator, and the values that fill its holes.
+
+    None if the call is no function of these.  Only a LAMBDA could evaluate an argument in another state.
+    """
+    with at_most(MAX_STEPS, WRITE_OUT):  # the caller's budget must not depend on what is cached
+        lifted, values = abstract_subterms(call, _is_value, shared=False)
+        operators = open_lambda(lifted, rigid=True)[1]
+        assert isinstance(operators, Apply)
+        if lifted.free or not all(
+            _is_function_of_values(a) if isinstance(a, Lambda) else is_rigid(a) for a in operators.args
+        ):
+            return None
+        return canonical(lifted), values
 
 
 def for_given_operators(

@@ -8,8 +8,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
-from platformdirs import user_cache_path
-
 from tlaverify.check.audit.dependencies import LINK
 from tlaverify.check.session.links import meanings_of
 from tlaverify.check.session.project import SelectedModule
@@ -29,6 +27,8 @@ def user_cache_folder() -> Path:
     named = os.environ.get("XDG_CACHE_HOME", "")
     if named and Path(named).is_absolute():
         return Path(named) / "tlaverify"
+    from platformdirs import user_cache_path  # its import takes 20 ms
+
     folder = user_cache_path("tlaverify", appauthor=False, opinion=False)
     if not folder.is_absolute():  # a cache in the current folder could come from a stranger's repository
         return Path.home() / ".cache" / "tlaverify"

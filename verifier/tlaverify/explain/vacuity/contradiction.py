@@ -69,8 +69,8 @@ def context_of_theorem(
     others = [
         h for h in facts if h.name in assumed or h.statement in own or not _is_about_specification(h, whole)
     ]
-    is_temporal = any(_is_temporal(h.statement, whole) for h in others)
-    return _absurd(whole, tuple(facts if is_temporal else others), name)
+    needs_all = len(others) == len(facts) or any(_is_temporal(h.statement, whole) for h in others)
+    return _absurd(whole, tuple(facts if needs_all else others), name)
 
 
 def _is_about_specification(fact: Hypothesis, context: Obligation) -> bool:

@@ -197,11 +197,11 @@ def step_entry(
     text = None
     statement = None
     if isinstance(body, (ast.Assertion, ast.Suffices)):
-        if stated is None or inner is None:
+        sequent = isinstance(statements.strip_label(body.statement), ast.AssumeProve)
+        if stated is None or (sequent and inner is None):
             again, within = statements.statement(Elaborator(scope), body.statement, scope)
             stated = statements.as_fact(again) if stated is None else stated
             inner = within if inner is None else inner
-        sequent = isinstance(statements.strip_label(body.statement), ast.AssumeProve)
         text = Text(body.statement, scope, inner=inner if sequent else None, operands=_operands(body))
         statement = None if isinstance(body, ast.Suffices) else stated
     elif isinstance(body, ast.Pick):
