@@ -88,7 +88,13 @@ def test_a_run_that_is_resumed_twice(
 
 @pytest.mark.parametrize(
     ("harm", "words"),
-    [("cut", "was resumed"), ("flip", "it is damaged"), ("M.tla", "have changed"), ("M.cfg", "have changed")],
+    [
+        ("cut", "was resumed"),
+        ("flip", "it is damaged"),
+        ("length", "it is damaged"),
+        ("M.tla", "have changed"),
+        ("M.cfg", "have changed"),
+    ],
 )
 def test_a_checkpoint_that_does_not_fit(folder: Folder, harm: str, words: str) -> None:
     folder.module("M", GRID, PASSING)
@@ -99,6 +105,8 @@ def test_a_checkpoint_that_does_not_fit(folder: Folder, harm: str, words: str) -
         file.write_bytes(data[:-9])
     elif harm == "flip":
         file.write_bytes(data[:-1] + bytes([data[-1] ^ 1]))
+    elif harm == "length":  # the first record now seems to end beyond the file
+        file.write_bytes(bytes([data[0] ^ 1]) + data[1:])
     else:
         folder.edit(harm, "Typed", " Typed")
     assert folder.verify(CHECK) == 0
@@ -109,6 +117,7 @@ def test_a_full_disk_keeps_the_checkpoint(folder: Folder) -> None:
     folder.module("M", GRID, PASSING)
     assert fail_at_write(folder, 5, OSError(errno.ENOSPC, "No space left on device")) == 11
     assert "cannot write the checkpoint" in folder.output and "No space left" in folder.output
+    assert "make room on the disk" in folder.output and "--memory" not in folder.output
     assert folder.verify(CHECK) == 0
     assert "was resumed" in folder.output and "all 14641 states" in folder.output
 

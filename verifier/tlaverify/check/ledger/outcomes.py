@@ -124,9 +124,10 @@ def unfinished_diagnostic(name: str, outcomes: Sequence[CheckOutcome], place: An
         parts = dict.fromkeys(filter(None, (finding.phrase, finding.coverage.stopped, outcome.obstacle)))
         notes.append(f"{outcome.check.name}: {'; '.join(parts)}")
     hints = list(dict.fromkeys(hint for outcome in outcomes for hint in outcome.finding.hints))
-    if cut := [
-        o.finding for o in outcomes if o.finding.status is Status.TRUE_SO_FAR and not o.finding.failed
-    ]:
+    cut = [o.finding for o in outcomes if o.finding.status is Status.TRUE_SO_FAR and not o.finding.failed]
+    if any(finding.coverage.out_of_disk for finding in cut):
+        hints.append("make room on the disk, and run the command again")
+    elif cut:
         limit = "--memory" if any(finding.coverage.out_of_memory for finding in cut) else "--max-states"
         hints.append(
             f"raise {limit}, make the model smaller, or prove the checks with `verify infer --write`"

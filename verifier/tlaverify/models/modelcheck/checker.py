@@ -28,6 +28,7 @@ from tlaverify.models.modelcheck.recompute import recompute_sample
 from tlaverify.models.modelcheck.resources import (
     NO_MEMORY,
     ONE_PROCESS,
+    DiskLimit,
     MemoryLimit,
     MemoryWatch,
     Resources,
@@ -99,6 +100,7 @@ class ModelChecker:
         """The error that has ended the exploration."""
         self.out_of_memory = ""
         """Which limit on the memory has ended the exploration."""
+        self._out_of_disk = False
         self._graph: Final = ExploredGraph()
         self._space: Final = StateSpace(model.instance, self._graph.moment, resources.cells_from)
         self._memory: Final = MemoryWatch(resources.memory)
@@ -161,6 +163,7 @@ class ModelChecker:
             walked=0 if self._traversal.exhausted else self._traversal.walked,
             stopped=stopped,
             out_of_memory=bool(self.out_of_memory),
+            out_of_disk=self._out_of_disk,
             actions=self._graph.by_action(self.model.instance.system.actions),
         )
 
@@ -200,7 +203,9 @@ class ModelChecker:
         if check in self._checks.liveness or check in self._live_coverage:
             coverage = self._live_coverage.get(check, replace(coverage, states=0, complete=False))
             if self.out_of_memory and not coverage.complete:
-                coverage = replace(coverage, stopped=self.out_of_memory, out_of_memory=True)
+                coverage = replace(
+                    coverage, stopped=self.out_of_memory, out_of_memory=True, out_of_disk=self._out_of_disk
+                )
         if self.error is not None and not coverage.states:
             return not_checked(coverage, self.error)
         if not coverage.states:
@@ -277,8 +282,10 @@ class ModelChecker:
             self.error = NotExplored("its values are nested too deeply", instance.system.place)
         except (MemoryLimit, MemoryError) as error:
             self.out_of_memory = str(error) or NO_MEMORY
+            self._out_of_disk = isinstance(error, DiskLimit)
         except sqlite3.Error as error:
             self.out_of_memory = f"states cannot be stored in the temporary folder (TMPDIR): {error}"
+            self._out_of_disk = True
         finally:
             self._traversal.pause()
             instance.allow(None)

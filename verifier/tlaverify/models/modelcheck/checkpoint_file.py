@@ -1,7 +1,7 @@
 """A file of records that survives a kill at any moment (ADR 069).
 
-Records are only appended.  Each has its length, and a digest that covers it and all records before it.  So
-an unfinished last record is ignored, and any other change is noticed.
+Records are only appended.  Each has its length with a checksum, and a digest that covers it and all records
+before it.  So an unfinished last record is ignored, and any other change is noticed.
 """
 
 from __future__ import annotations
@@ -16,7 +16,9 @@ from pathlib import Path
 from struct import Struct
 from typing import Any, Final
 
-_HEADER: Final = Struct(">Q32s")
+_HEADER: Final = Struct(">QI32s")
+"""The length of the body, the checksum of that length, and the digest."""
+_DAMAGED: Final = "it is damaged"
 
 
 class UnusableCheckpoint(Exception):
@@ -50,12 +52,14 @@ class CheckpointFile:
         with self.path.open("rb") as file:
             size = os.fstat(file.fileno()).st_size
             while len(header := file.read(_HEADER.size)) == _HEADER.size:
-                length, digest = _HEADER.unpack(header)
+                length, checksum, digest = _HEADER.unpack(header)
+                if checksum != _compute_checksum(length):  # it would pass for an unfinished record
+                    raise UnusableCheckpoint(_DAMAGED)
                 if length > size - file.tell():
                     return
                 body = file.read(length)
                 if sha256(self._digest + body).digest() != digest:
-                    raise UnusableCheckpoint("it is damaged")
+                    raise UnusableCheckpoint(_DAMAGED)
                 self._digest, self._end = digest, file.tell()
                 yield marshal.loads(zlib.decompress(body))
 
@@ -71,7 +75,7 @@ class CheckpointFile:
         digest = sha256(self._digest + body).digest()
         with self.path.open("ab") as file:
             file.truncate(self._end)
-            file.write(_HEADER.pack(len(body), digest) + body)
+            file.write(_HEADER.pack(len(body), _compute_checksum(len(body)), digest) + body)
             file.flush()
             os.fsync(file.fileno())
         self._digest, self._end = digest, self._end + _HEADER.size + len(body)
@@ -82,3 +86,7 @@ class CheckpointFile:
         self._is_removed = True
         with suppress(OSError):
             self.path.unlink()
+
+
+def _compute_checksum(length: int) -> int:
+    return zlib.crc32(length.to_bytes(8))

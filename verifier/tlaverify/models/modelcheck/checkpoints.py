@@ -12,7 +12,7 @@ from tlaverify.language.semantics.files import state_of
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile, UnusableCheckpoint
 from tlaverify.models.modelcheck.checks import Checks, Incident
 from tlaverify.models.modelcheck.graph import ExploredGraph, last_items
-from tlaverify.models.modelcheck.resources import MemoryLimit
+from tlaverify.models.modelcheck.resources import DiskLimit
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.value_log import ValueTable
 from tlaverify.models.states.instance import Notes
@@ -69,7 +69,7 @@ class Checkpoints:
         """Call this between the expansions of two states, and before each spill.
 
         Returns False if not even the first checkpoint can be written, as with a read-only cache.  A later
-        failure raises MemoryLimit.
+        failure raises DiskLimit.
         """
         graph, notes, table = self._graph, self._space.instance.notes(), ValueTable()
         parents, queue = graph.in_memory()
@@ -102,7 +102,7 @@ class Checkpoints:
             if not self._saved_states:
                 return False
             problem = f"cannot write the checkpoint {self._file.path}: {error.strerror}"
-            raise MemoryLimit(f"{problem}; fix that and run the command again, or use --no-cache") from None
+            raise DiskLimit(f"{problem}; fix that and run the command again, or use --no-cache") from None
         self._journal.clear()
         self._mark_saved()
         return True

@@ -72,6 +72,10 @@ class MemoryLimit(Exception):
     """More work would take too much memory or disk space.  The message says which limit was reached."""
 
 
+class DiskLimit(MemoryLimit):
+    """A file cannot be written.  More memory would not help."""
+
+
 class MemoryWatch:
     """Compares the growth of this process with a limit in MiB, and with what the machine has left."""
 

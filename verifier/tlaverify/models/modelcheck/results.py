@@ -123,7 +123,8 @@ class Coverage:
     reductions   ``SYMMETRY`` and ``VIEW``, if they were used.
     walked       the number of steps in random walks beyond these states.
     stopped      why the exploration cannot be completed; empty if it only reached a limit or was not needed.
-    out_of_memory  whether the memory has limited it.
+    out_of_memory  whether the memory or a disk has limited it.
+    out_of_disk  whether it was a disk.
     actions      the counts of each action, without random walks.
     """
 
@@ -136,6 +137,7 @@ class Coverage:
     walked: int = 0
     stopped: str = ""
     out_of_memory: bool = field(default=False, compare=False)
+    out_of_disk: bool = field(default=False, compare=False)
     actions: tuple[ActionCoverage, ...] = field(default=(), compare=False)
 
     @property
