@@ -96,3 +96,14 @@ def test_a_search_tells_what_it_does_and_for_how_long(command, doing, tmp_path):
     shown = "\n".join(plain(text))
     assert re.search(rf"{doing} \d:\d\d:\d\d", shown), shown
     assert text.count("\x1b[?25l") == text.count("\x1b[?25h")
+
+
+def test_the_figures_of_an_exploration_fit_into_80_columns(tmp_path):
+    name = "AModelWithALongNameAsProjectsGiveThem"
+    module = f"---- MODULE {name} ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\n"
+    (tmp_path / f"{name}.tla").write_text(module + "Next == x' = (x + 1) % 20000\n====\n", encoding="utf-8")
+    (tmp_path / f"{name}.cfg").write_text("INIT Init NEXT Next", encoding="utf-8")
+    code, text = on_a_terminal(80, "check", str(tmp_path / f"{name}.cfg"), "--jobs", "1")
+    figures = r"\d+ states, queue \d+, \d+ states/s, \d+ MiB.* \d:\d\d:\d\d"
+    assert code == 0
+    assert any(re.search(figures, line) and len(line) <= 80 for line in plain(text)), plain(text)

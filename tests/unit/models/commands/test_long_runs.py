@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import errno
 import os
+import re
 from collections import deque
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tlaverify.frontends.cli import console
 from tlaverify.models.modelcheck import checker, checkpoints, disk, exploration
 from tlaverify.models.modelcheck.resources import MemoryWatch
 
@@ -120,6 +123,18 @@ def test_a_full_disk_keeps_the_checkpoint(folder: Folder) -> None:
     assert "make room on the disk" in folder.output and "--memory" not in folder.output
     assert folder.verify(CHECK) == 0
     assert "was resumed" in folder.output and "all 14641 states" in folder.output
+
+
+@pytest.mark.parametrize(
+    ("seconds", "flags", "is_shown"), [(0.0, "", True), (0.0, "--quiet", False), (inf, "", False)]
+)
+def test_a_long_run_is_not_silent_off_a_terminal(
+    folder: Folder, monkeypatch: pytest.MonkeyPatch, seconds: float, flags: str, is_shown: bool
+) -> None:
+    monkeypatch.setattr(console, "STATUS_SECONDS", seconds)
+    folder.module("M", GRID, PASSING)
+    assert folder.verify(f"check M.cfg --no-cache {flags}") == 0
+    assert bool(re.search(r"\d+ states, queue \d+, \d+ states/s, \d+ MiB", folder.output)) == is_shown
 
 
 def test_check_has_no_limit_unless_one_is_given(folder: Folder, monkeypatch: pytest.MonkeyPatch) -> None:

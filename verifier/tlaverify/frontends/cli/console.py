@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import sys
+import time
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -21,6 +22,8 @@ if TYPE_CHECKING:
     from tlaverify.frontends.cli.waiting import Waiting
 
 _TEXT_WIDTH: Final = 96
+STATUS_SECONDS: Final = 60.0
+"""Off a terminal, the status is printed this often.  Some CI services end a job that is silent for long."""
 MAX_REMARKS: Final = 2
 """The number of warnings, and of notes, that a command prints if ``--verbose`` can show the others."""
 
@@ -41,6 +44,7 @@ class Console:
     width: int | None = None
     _closed: set[int] = field(default_factory=set)
     _waiting: Waiting | None = None
+    _silent_since: float | None = None
     _max_remarks: int | None = None
     _remarks: Counter[str] = field(default_factory=Counter)
 
@@ -75,6 +79,8 @@ class Console:
     def status(self, line: str = "", above: Iterable[str] = ()) -> None:
         """Show on a terminal what a search does now, and for how long; an empty line ends that.
 
+        Off a terminal, the line goes to standard error once a minute.
+
         above  lines to show above it.  They are not computed off a terminal.
 
         The cursor is hidden until then, also after an error.
@@ -82,13 +88,18 @@ class Console:
         if not line:
             if self._waiting is not None:
                 self._waiting.end()
-            self._waiting = None
+            self._waiting = self._silent_since = None
         elif not self.quiet and sys.stderr.isatty() and os.environ.get("TERM", "") != "dumb":
             if self._waiting is None:
                 from tlaverify.frontends.cli.waiting import Waiting
 
                 self._waiting = Waiting()
             self._waiting.show(line, [*above])
+        elif self._silent_since is None:
+            self._silent_since = time.monotonic()
+        elif time.monotonic() - self._silent_since >= STATUS_SECONDS:
+            self._silent_since = time.monotonic()
+            self.progress(line)
 
     def activity(self, line: str, above: Iterable[str] = ()) -> None:
         """Like ``status``, for work that can be stopped here.  Raises KeyboardInterrupt if it should be."""

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
 from rich.console import Console, RenderableType
 from rich.progress import Progress, SpinnerColumn, TextColumn, TimeElapsedColumn
 from rich.text import Text
+
+_MARGINS: Final = len("- ") + len(" 10:00:00")
+"""The columns of the spinner and the time, which a longer text would push out."""
 
 
 class _ProgressBelowLines(Progress):
@@ -36,7 +40,9 @@ class Waiting:
     def show(self, text: str, above: Sequence[str] = ()) -> None:
         """Replace the text, and the lines above it."""
         self._progress.lines = above
-        self._progress.update(self._task, description=text)
+        fitting = Text(text)
+        fitting.truncate(self._progress.console.width - _MARGINS, overflow="ellipsis")
+        self._progress.update(self._task, description=fitting.plain)
 
     def print(self, line: str) -> None:
         """Print a line that stays, above the other."""

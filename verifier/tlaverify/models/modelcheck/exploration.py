@@ -265,7 +265,9 @@ class Exploration:
             line = f"exploring the model in {self.model.name}: {now.states} states"
             if now.states > _FIRST_STATES:
                 rate = max(0, now.states - self._resumed) / (time.perf_counter() - started)
-                line += f", depth {now.depth}, queue {now.queue}, {rate:.0f} states/s, {now.memory} MiB"
+                # A terminal cuts off the end of the line, so the figures come first.
+                figures = f"{now.states} states, queue {now.queue}, {rate:.0f} states/s, {now.memory} MiB"
+                line = f"{figures}, depth {now.depth} in {self.model.name}"
             self.listener.status(line)
 
         return ModelChecker(
