@@ -389,3 +389,22 @@ def test_theorems_without_a_proof_are_not_skipped_silently(capsys: pytest.Captur
     assert (found["exit"], [c["status"] for c in found["checks"]]) == (11, ["proved", "not checked"])
     Path("Climb.tla").write_text(CLIMB.replace("====", "THEOREM Ends == Weak => Never\n===="))
     assert [(c["name"], c["status"]) for c in asked(capsys, "Climb.tla")["checks"]] == [("Ends", "violated")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("flags", "code"), [("--expect-violation Far --budget 0.01", 0), ("--budget 4", 10)])
+def test_an_open_check_does_not_end_the_search_for_a_deep_violation(flags: str, code: int) -> None:
+    """The violation is among the first 500,000 states.  By default, an open run sees less than half."""
+    Path("Grid.tla").write_text(
+        r"""---- MODULE Grid ----
+EXTENDS Integers
+CONSTANT N
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == (x < N /\ y' = y /\ x' = x + 1) \/ (y < N /\ y' = y + 1 /\ x' = x)
+Far == x * y # 497 * 497 \/ x # y
+====
+"""
+    )
+    Path("Grid.cfg").write_text("INIT Init NEXT Next CONSTANT N = 750 INVARIANT Far CHECK_DEADLOCK FALSE")
+    assert run(["infer", "Grid.tla", "--jobs", "1", *flags.split()]) == code

@@ -265,7 +265,7 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        self._explore(self._max_states, _NAMED_SECONDS if only_named else _EAGER_SECONDS)
+        self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
         if may_pass and not only_named:
@@ -287,19 +287,30 @@ class _Session:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
             if not self._must_stay_open() and not all(map(self._is_violated, uncovered)):
-                paced.explore(limit, paced.spent + max(1, options.budget) * _RUN_SECONDS - spent)
+                paced.explore(limit, paced.spent + self._stretch(_RUN_SECONDS) - spent)
             limit = paced.limit
             self._warn(paced.list_notes())
         if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._proofs)
 
+    def _stretch(self, seconds: float) -> float:
+        """A larger budget buys more states.  A smaller one only shortens the searches, so it hides no bug."""
+        return max(1, self._options.budget) * seconds
+
     def _is_violated(self, check: Check) -> bool:
         return self._get_finding(check).status is Status.VIOLATED
 
     def _must_stay_open(self) -> bool:
         """Whether a check needs a proof that was not found.  More states cannot make it pass."""
+        if any(map(self._awaits_violation, self._checks)):
+            return False
         return bool(self._subject.system.constants) and any(map(self._is_open, self._checks))
+
+    def _awaits_violation(self, check: Check) -> bool:
+        """Whether the model must violate the check, and has not yet.  Only more states can show that."""
+        model = self._subject.model
+        return model is not None and model.must_violate(check) and not self._is_violated(check)
 
     def _open_model(self) -> None:
         listener = ExplorationListener(
@@ -409,7 +420,7 @@ class _Session:
             # Named invariants get no further states before they pass.
             seconds = _SECONDS_BEFORE_PASSING if self._question.properties else _EAGER_SECONDS
             while scheduler.searching and self._exploration is not None:
-                if not self._paced.advance(self._max_states, seconds):
+                if not self._paced.advance(self._max_states, self._stretch(seconds)):
                     break
 
         def rank(seconds: float) -> float:
