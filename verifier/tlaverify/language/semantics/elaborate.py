@@ -153,7 +153,7 @@ def define(
     def step(u: ast.Unit, inner: Scope) -> tuple[Scope, tuple[Definition, ...]]:
         elab.within(inner)
         if isinstance(u, ast.InstanceDef):
-            new, added = instantiate(elab, u, inner)
+            new, added, _ = instantiate(elab, u, inner)
             return new, tuple(definitions_in(added.values()))
         if not isinstance(u, (ast.OpDef, ast.FnDef)):
             raise refuse("not-a-definition", "only definitions are allowed in DEFINE", inner, u.span)

@@ -42,12 +42,17 @@ if TYPE_CHECKING:
     from tlaverify.language.semantics.expressions import Elaborator
 
 
-def instantiate(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> tuple[Scope, dict[str, Entry]]:
-    """Elaborate an INSTANCE of a module or proof.  Returns the extended scope and the added names."""
+def instantiate(
+    elab: Elaborator, node: ast.InstanceDef, scope: Scope
+) -> tuple[Scope, dict[str, Entry], list[FactEntry]]:
+    """Elaborate an INSTANCE of a module or proof.
+
+    Returns the extended scope, the added names, and the module's ASSUMEs after the substitution.
+    """
     if node.name is not None:
         elab.check_new(node.name, scope, node.span)
     work = _Instance(elab, node, scope)
-    members = work.members()
+    members, assumes = work.members(), work.list_assumes()
     try:
         new = scope.with_definitions(work.definitions, work.infos)
     except ValueError:  # two different operators would have the same symbol
@@ -61,7 +66,7 @@ def instantiate(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> tuple[
     added = work.names(members, new)
     new = new.bind_all(added)
     elab.within(new)
-    return new, added
+    return new, added, assumes
 
 
 def instantiate_in_let(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> Scope:
@@ -91,6 +96,11 @@ class _Instance(ModuleInstance):
             if new is not None and not name.startswith("MODULE "):
                 out[name] = new
         return out
+
+    def list_assumes(self) -> list[FactEntry]:
+        """The ASSUMEs of the module and of its instances, also those without a name.  They are no facts."""
+        own = (fact for fact in (*self.module.assumes, *self.module.instantiated_assumes) if not fact.library)
+        return [fact for fact in map(self.entry, own) if isinstance(fact, FactEntry)]
 
     def entry(self, entry: Entry) -> Entry | None:
         """One entry with the substitution applied; None if INSTANCE does not import it."""

@@ -142,6 +142,7 @@ class _Module:
         self.constants: dict[Symbol, None] = {}
         self.variables: dict[Symbol, None] = {}
         self.assumes: list[FactEntry] = []
+        self.instantiated_assumes: dict[int, FactEntry] = {}
         self.at_line: dict[tuple[int, bool], int] = {}
         self.built_in: ModuleInfo | None = None
         self.in_let: set[str] = set()
@@ -184,6 +185,7 @@ class _Module:
             constants=tuple(self.constants),
             variables=tuple(self.variables),
             assumes=tuple(self.assumes),
+            instantiated_assumes=tuple(self.instantiated_assumes.values()),
             library=scope.library,
             outer=self.outer.module if self.outer is not None else None,
             enclosing=self.outer.declared if self.outer is not None else (),
@@ -235,6 +237,7 @@ class _Module:
             self.variables[symbol] = None
         known = {id(a) for a in self.assumes}
         self.assumes.extend(a for a in info.assumes if id(a) not in known)
+        self.instantiated_assumes.update((id(fact), fact) for fact in info.instantiated_assumes)
         for other in (*info.all_extends, name):
             self.all_extends[other] = None
         scope = scope.bind_all(added)
@@ -419,7 +422,8 @@ class _Module:
 
     def _instance(self, unit: ast.InstanceDef, scope: Scope) -> tuple[Scope, Unit]:
         scope = self._with_module(self._known(unit.module, unit.span, scope), scope)
-        new, added = instantiate(self.elab, unit, scope)
+        new, added, assumes = instantiate(self.elab, unit, scope)
+        self.instantiated_assumes.update((id(fact), fact) for fact in assumes)
         if unit.local:
             self.local.update(name for name in added if name not in scope.names)
             self.before_local = {n: scope.names[n] for n in added if n in scope.names} | self.before_local

@@ -134,6 +134,8 @@ class ModuleInfo:
     exports    the names that another module gets by EXTENDS (all except LOCAL ones).
     constants, variables   its parameters, including those of the modules that it extends.
     assumes    all ASSUMEs that apply to it (its own and those of the modules that it extends), in order.
+    instantiated_assumes  those of the modules that these instantiate, after the substitution.  They do not
+               apply to it, and only tell a search what the author intends.
     library    it belongs to the package library.
     outer      for a nested module, the name of the enclosing module.
     enclosing  for a nested module, the constants and variables that are declared around it.
@@ -157,6 +159,7 @@ class ModuleInfo:
     constants: tuple[Symbol, ...]
     variables: tuple[Symbol, ...]
     assumes: tuple[FactEntry, ...]
+    instantiated_assumes: tuple[FactEntry, ...] = ()
     library: bool = False
     outer: str | None = None
     enclosing: tuple[Symbol, ...] = ()

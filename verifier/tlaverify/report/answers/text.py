@@ -68,9 +68,8 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
         yield ""
         known = list_instantiated_assumptions(outcome.trace.instance.system.module)
         for fact in (known[f] for f in outcome.missing_assumptions if f in known):
-            note = (
-                f"ASSUME {fact.name} of {fact.module} is not an assumption of a module that instantiates it"
-            )
+            which = f"ASSUME {fact.name}" if fact.symbol else f"the ASSUME in line {fact.place.line}"
+            note = f"{which} of {fact.module} is not an assumption of a module that instantiates it"
             yield from textwrap.wrap(note, width)
 
 

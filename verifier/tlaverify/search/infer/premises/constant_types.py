@@ -28,7 +28,7 @@ from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.premises.types_from_states import ConstantSets, infer_type
 
 
@@ -68,22 +68,6 @@ def read_constant_type(
     type_ = _drop_bounds(_drop_accidents(type_, written, in_set=False), system, _list_domains(written, type_))
     has_tuples = any(is_builtin(part, "\\X") for part in subterms(type_))
     return None if has_tuples and (has_lengths or is_sequence) else type_  # a tuple has a fixed length
-
-
-def has_stated_type(system: SystemWithExamples, constant: Symbol) -> bool:
-    """Whether an ASSUME gives the type.  A narrower one would exclude values that the author has allowed."""
-    definitions = system.definitions
-    for part in (part for assumption in system.assumed for part in all_conjuncts(assumption, definitions)):
-        if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] == ref(constant):
-            return True
-        if is_builtin_of(part, ("\\in", "\\subseteq")) and constant not in symbols_in(
-            part.args[0], definitions
-        ):
-            continue  # ``W \in [S -> Int]`` is the type of W, and not of S
-        mentioned = {term for whole in reached([part], system.own) for term in subterms(whole)}
-        if {ref(constant), builtin("Int")} <= mentioned:  # as in ``\A q \in Q : q \in Int``
-            return True
-    return False
 
 
 def _list_domains(written: set[Term], type_: Term) -> set[Term | None]:

@@ -11,7 +11,7 @@ from itertools import combinations, islice, product
 
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import beta, conjuncts, map_children, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -26,6 +26,8 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
@@ -36,8 +38,10 @@ from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.grammar.equations import find_cardinality
 from tlaverify.search.infer.grammar.families import state_pairwise_intersection
-from tlaverify.search.infer.premises.constant_types import has_stated_type, read_constant_type
+from tlaverify.search.infer.premises.constant_types import read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.premises.stated_types import has_stated_type
+from tlaverify.search.infer.problem.additions import STANDARD_HOMES
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
@@ -76,10 +80,29 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
 
 
 def list_instantiated_assumptions(module: ModuleInfo) -> dict[Term, FactEntry]:
-    """The named ASSUMEs of instantiated modules, after substitution."""
-    facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
-    others = (e for e in facts if not (e.assumed or e.theorem or e.params))
-    return {e.statement: e for e in others if isinstance(e.statement, Term)}
+    """The ASSUMEs of instantiated modules, as a proof that extends the module can state them."""
+    names, library = NamesAt(module.scope, module.exports), library_modules()
+
+    def inline(term: Term) -> Term:
+        """A step sees through a definition in an ASSUME only if that has a plain name and no arguments."""
+        term = map_children(term, inline)
+        if not isinstance(term, Apply) or term.op.scope in library:
+            return term
+        definition = module.definitions.get(term.op)
+        if definition is None or definition.recursive or names.path(term.op) == ((term.op.name, 0),):
+            return term
+        return inline(beta(definition.operator, term.args))
+
+    def is_in_scope(symbol: Symbol) -> bool:
+        return symbol.kind is Kind.BOUND or symbol.name in STANDARD_HOMES or names.path(symbol) is not None
+
+    facts = (fact for fact in module.instantiated_assumes if not fact.params)
+    found = {inline(fact.statement): fact for fact in facts if isinstance(fact.statement, Term)}
+    return {
+        formula: fact
+        for formula, fact in found.items()
+        if all(map(is_in_scope, symbols_in(formula))) and not variables_in(formula, module.definitions)
+    }
 
 
 def state_nonempty(set_: Term) -> Term:

@@ -20,7 +20,7 @@ from tlaverify.obligations.context import ContextFact
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
 _FINITE: Final = ("Cardinality", "IsFiniteSet")
-_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
+STANDARD_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
 """The standard modules that define the operators in added assumptions."""
 
 
@@ -62,7 +62,7 @@ def open_module(
     operators = {s.name for formula in using for s in symbols_in(formula)}
     operators |= {name for name in _FINITE for text in (*assumed, *hints) if name in text}
     extends = tuple(
-        dict.fromkeys(m for n, m in _HOMES.items() if n in operators and not module.scope.lookup(n))
+        dict.fromkeys(m for n, m in STANDARD_HOMES.items() if n in operators and not module.scope.lookup(n))
     )
     if not assumed and not hints and not extends:
         return module, Additions(module.name)
