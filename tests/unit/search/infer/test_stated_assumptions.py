@@ -106,3 +106,26 @@ def test_an_assume_of_an_instance_excludes_other_constants(instance: str, assump
     Path("M.cfg").write_text(configuration, encoding="utf-8")
     assert run(["infer", "M.tla", "--jobs", "1", "--write", "Proof.tla"]) == 0
     assert "ASSUME" in Path("Proof.tla").read_text(encoding="utf-8")
+
+
+def test_the_advice_names_each_assumption_once(capsys: pytest.CaptureFixture[str]) -> None:
+    """A system with so many actions assumes the model's switches from the start."""
+    idle = [rf"P{i} == pc = {i} /\ pc' = {i + 1} /\ UNCHANGED x" for i in range(40)]
+    write(
+        "M",
+        "EXTENDS Integers",
+        "CONSTANTS Lo, Hi, Safe",
+        r"ASSUME Lo \in Nat /\ Hi \in Nat /\ Safe \in BOOLEAN",
+        "VARIABLES x, pc",
+        r"Init == x = 0 /\ pc = 0",
+        *idle,
+        r"Up == (x < Lo \/ ~Safe) /\ x' = x + 1 /\ UNCHANGED pc",
+        r"Next == Up \/ " + r" \/ ".join(f"P{i}" for i in range(len(idle))),
+        "Inv == x <= Hi",
+    )
+    constants = "CONSTANTS Lo = 2 Hi = 3 Safe = TRUE"
+    configuration = f"INIT Init NEXT Next {constants} INVARIANT Inv CHECK_DEADLOCK FALSE"
+    Path("M.cfg").write_text(configuration, encoding="utf-8")
+    assert run(["infer", "M.tla", "--jobs", "1"]) == 10
+    advice = " ".join(capsys.readouterr().out.split()).rpartition("it is proved with ASSUME")[2]
+    assert advice.count("Safe = TRUE") == 1

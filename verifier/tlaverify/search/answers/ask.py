@@ -224,9 +224,7 @@ class InvariantSearch:
 
         problem = self.make_problem(goal, (*self.assumptions, *assumed))
         fixed = self.constants.propose(Strength.CHOICE)
-        small = (
-            self.make_problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
-        )
+        small = self.make_problem(goal, (*problem.from_model, *fixed)) if fixed else None
         outcome = search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
@@ -277,6 +275,7 @@ class InvariantSearch:
 
     def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
+        from_model = tuple(dict.fromkeys(from_model))  # a second search may propose a switch again
         system, additions = self._open_system(from_model)
         if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
             system, additions = self._open_system(from_model, (goal.term,))
