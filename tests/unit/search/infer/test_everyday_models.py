@@ -164,6 +164,18 @@ def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.C
     assert run(["all", "Proof_NobodyAlone.tla", "--jobs", "1"]) not in (0, 2, 3, 4)
 
 
+def test_an_unfinished_proof_has_no_guess_that_blocks_its_completion() -> None:
+    """With a bound and a way back, the learner guesses lemmas that are false for larger constants."""
+    text = PAIRS.replace("VARIABLES", "CONSTANT Max\nVARIABLES")
+    text = text.replace("Come == ", r"Come == here + away < Max /\ ")
+    back = r"Back == away > 1 /\ away' = away - 2 /\ UNCHANGED <<here, steps>>"
+    Path("Pairs.tla").write_text(text.replace("Next == ", f"{back}\nNext == Back \\/ "), encoding="utf-8")
+    Path("Pairs.cfg").write_text("SPECIFICATION Spec CONSTANT Max = 8", encoding="utf-8")
+    assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", "--write", "--budget", "0.05", "-j", "1"]) == 11
+    table = ["inductive", "PairsProof_NobodyAlone.tla", "--invariant", "IndInv", "-j", "1"]
+    assert run([*table, "--lemma", r"here % 2 = 0 /\ away % 2 = 0"]) == 0
+
+
 def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixture[str]) -> None:
     hint = r"\E m, n \in Nat : here = 2 * m /\ away = 2 * n"
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}

@@ -2,29 +2,30 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from tlaverify.check.proofs.draft import OpenLeaf, replaced
 from tlaverify.check.proofs.rename import numbered
+from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.proof import InvariantProof
 
 
 def write_partial_proof(outcome: Inference) -> str | None:
-    """The text of the module with the lemmas found so far; None if the search has proposed none.
+    """The text of a module with the goal, the types and the inductive lemmas; None if no proof was begun.
 
     An unproved step gets a step for each action. The steps that stay unproved are OMITTED.
     """
-    if isinstance(outcome, Synthesised):
-        proof = outcome.checked.proof
-    elif isinstance(outcome, Inconclusive) and outcome.proof is not None:
-        proof = outcome.proof
-    else:
+    if (proof := _find_proof(outcome)) is None:
         return None
-    # Some cells are false, so none gets the attempts that are slow to fail.
-    proof.prover.prove_cells(proof, Depth.BRIEF, exhaustive=True, locate=True)
+    _attempt_all_cells(proof)
+    # If only a few steps are too hard for the solvers, the invariant is likely right, and worth finishing.
+    if not (isinstance(outcome, Synthesised) and outcome.checked.is_nearly_proved):
+        proof = _drop_unproved_lemmas(proof)
     for key, failure in proof.graph.failures.items():  # the user gets the simplest statement
         proof.graph.failures[key] = replace(failure, plan=replace(failure.plan, primed=()))
     module = proof.write_module()
@@ -37,3 +38,42 @@ def write_partial_proof(outcome: Inference) -> str | None:
         for unit in module.units
     )
     return replace(module, units=tuple(units)).text()
+
+
+def list_open_premises(outcome: Inference, steps: Sequence[Term]) -> list[Term]:
+    """Those of the step goals that do not follow from the types and the lemmas.  Guesses do not count."""
+    if not steps or (begun := _find_proof(outcome)) is None:
+        return []
+    lemmas = outcome.proved if isinstance(outcome, Inconclusive) else begun.lemmas.values()
+    proof = begun.model.propose_predicates(begun.problem, [lemma.formula for lemma in lemmas])
+    names = {step: begun.model.whole.name_step_goal(step).name for step in steps}
+    cells = [key for key in proof.graph.list_open_cells() if key.conjunct in names.values()]
+    proof.prover.prove_cells(proof, Depth.BRIEF, cells, exhaustive=True)
+    unproved = {key.conjunct for key in proof.graph.list_open_cells()}
+    return [step for step in steps if names[step] in unproved]
+
+
+def _find_proof(outcome: Inference) -> InvariantProof | None:
+    if isinstance(outcome, Synthesised):
+        return outcome.checked.proof
+    return outcome.proof if isinstance(outcome, Inconclusive) else None
+
+
+def _attempt_all_cells(proof: InvariantProof) -> None:
+    """Some cells are false, so none gets the attempts that are slow to fail."""
+    proof.prover.prove_cells(proof, Depth.BRIEF, exhaustive=True, locate=True)
+
+
+def _drop_unproved_lemmas(proof: InvariantProof) -> InvariantProof:
+    """Keep the lemmas that are inductive together, given the goal and the types (Houdini).
+
+    The others are guesses.  If one is false, no lemma that the user adds can make the invariant inductive.
+    """
+    while True:
+        unproved = {key.conjunct for key in proof.graph.list_open_cells()}
+        unproved -= {proof.target.name, proof.types.name}
+        kept = [lemma.formula for lemma in proof.lemmas.values() if lemma.name not in unproved]
+        if len(kept) == len(proof.lemmas):
+            return proof
+        proof = proof.model.propose_predicates(proof.problem, kept)
+        _attempt_all_cells(proof)

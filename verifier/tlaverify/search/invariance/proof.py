@@ -38,6 +38,7 @@ class InvariantProof(CellBuilder):
     """
 
     def __init__(self, model: GraphView, problem: Problem, lemmas: Mapping[Lemma, Conjunct]) -> None:
+        self.model: Final = model
         self.lemmas: Final = dict(lemmas)
         self.types: Final = model.whole.name_formula(problem.typing.formula, "Types")
         stated = model.whole.name_formula(problem.goal, "Property")
