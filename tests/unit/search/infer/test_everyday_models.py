@@ -176,6 +176,15 @@ def test_an_unfinished_proof_has_no_guess_that_blocks_its_completion() -> None:
     assert run([*table, "--lemma", r"here % 2 = 0 /\ away % 2 = 0"]) == 0
 
 
+def test_a_proof_to_be_written_is_announced_if_the_run_goes_on(capsys: pytest.CaptureFixture[str]) -> None:
+    words = ["infer", "Pairs.tla", "--jobs", "1", "--max-states", "500", "--budget", "0.1", "-p", "Counted"]
+    assert run([*words, "-p", "NobodyAlone", "--write", "Both.tla"]) == 11
+    printed = capsys.readouterr()
+    assert printed.err.count("found a proof of Counted") == printed.out.count("Counted is proved") == 1
+    assert run([*words, "--write", "One.tla"]) == 0
+    assert "found a proof" not in capsys.readouterr().err
+
+
 def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixture[str]) -> None:
     hint = r"\E m, n \in Nat : here = 2 * m /\ away = 2 * n"
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}

@@ -95,7 +95,7 @@ def answer_model(
             text = None
             try:
                 if target is not None:
-                    report, text = prepare_proofs(report, target, prover, settings, console)
+                    report, text = prepare_proofs(report, target, prover, settings, printer.on_writing)
                     result = replace(result, report=report)
             finally:  # the answers stay, even if the proof cannot be written
                 printer.conclude(report, alone)

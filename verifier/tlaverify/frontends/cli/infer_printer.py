@@ -9,6 +9,7 @@ from typing import Final
 from tlaverify.api.documents.infer import infer_command
 from tlaverify.api.documents.models import configured_checks
 from tlaverify.frontends.cli.console import MAX_REMARKS, Console
+from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
@@ -20,6 +21,8 @@ from tlaverify.search.answers.subject import Question
 from tlaverify.search.engine.turns import get_share_left
 
 _NO_WRAPPING: Final = 1_000
+_NOTICE_DELAY: Final = SECOND
+"""A proof that will be written is announced if the run goes on for this much work.  Short runs stay brief."""
 
 
 class Printer:
@@ -27,11 +30,14 @@ class Printer:
 
     verbose  whether to print the stages of the searches, the lemmas, and the states that block a proof.
     writes   whether the proofs will be written.  That changes their lemmas, so they are printed at the end.
+             Until then, each only gets a notice on standard error.
     """
 
     def __init__(self, question: Question, verbose: bool, console: Console, writes: bool = False) -> None:
         self._writes = writes
         self._postponed: list[Check] = []
+        self._notices: list[tuple[int, str]] = []
+        """Each with the reading of the meter from which it is due."""
         self._question, self._verbose, self._console = question, verbose, console
         self._lemmas: set[Term] = set()
         self._activities: dict[str, str] = {}
@@ -41,7 +47,7 @@ class Printer:
     def listener(self) -> Listener:
         return Listener(
             progress=self._on_progress,
-            status=lambda line: self._console.activity(line, self._live_table()),
+            status=self._on_status,
             warned=lambda warning: self._console.diagnostics([warning]),
             violated=self._on_violation,
             answered=self._on_answer,
@@ -50,6 +56,11 @@ class Printer:
     def command(self, name: str = "") -> str:
         """The command line that repeats the question, for the property ``name`` if it was one of several."""
         return infer_command(self._question, name)
+
+    def on_writing(self, line: str) -> None:
+        """Show the status while the module with the proofs is generated."""
+        self._print_due_notices()
+        self._console.status(line)
 
     def conclude(self, report: InferReport, alone: bool = True) -> None:
         """Print the table, and what to do about the open checks.  ``alone``: there is no other model."""
@@ -77,6 +88,14 @@ class Printer:
         if self._verbose:
             self._console.progress(message)
 
+    def _print_due_notices(self) -> None:
+        while self._notices and self._notices[0][0] <= METER.spent:
+            self._console.progress(self._notices.pop(0)[1])
+
+    def _on_status(self, line: str) -> None:
+        self._print_due_notices()
+        self._console.activity(line, self._live_table())
+
     def _on_violation(self, answer: CheckAnswer) -> None:
         self._activities[answer.check.name] = summary(answer)
         self._section(violation_lines(answer, self._console.text_width))
@@ -85,6 +104,8 @@ class Printer:
         self._activities[answer.check.name] = answer.status.value
         if self._writes and answer.attempt is not None and answer.attempt.proved:
             self._postponed.append(answer.check)
+            notice = f"found a proof of {answer.check.name}; its lemmas and assumptions follow at the end"
+            self._notices.append((METER.spent + _NOTICE_DELAY, notice))
         else:
             self._print_answer(answer)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -61,7 +61,7 @@ def is_generated_file(file: Path) -> bool:
 
 
 def prepare_proofs(
-    report: InferReport, file: Path, prover: Prover, settings: Settings, console: Console
+    report: InferReport, file: Path, prover: Prover, settings: Settings, status: Callable[[str], None]
 ) -> tuple[InferReport, str | None]:
     """Generate and check one module with all proofs.  Returns the report that describes it, and its text.
 
@@ -74,7 +74,7 @@ def prepare_proofs(
     from tlaverify.search.repair.workbench import Workbench
     from tlaverify.search.repair.written import describe_written
 
-    bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=console.status)
+    bench = Workbench(file, _list_roots(report, settings), Workspace(), prover, status=status)
     failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
     unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
     recipe = Recipe(_command(report, file), frozenset(unproved - report.proofs.keys()))
