@@ -296,3 +296,33 @@ def test_the_specification_may_bind_the_name_of_a_variable_of_the_property(ask: 
     answer = ask("Parcels.tla", "-p", "Arrives")
     assert answer["exit"] == 0
     assert answer["Arrives"]["temporal"]["rankings"]  # the reduction has written the proof, not its fallback
+
+
+def test_an_open_refinement_names_the_steps_that_are_not_covered(ask: Ask) -> None:
+    """The abstract variable never changes, but only parity shows that.  Rest needs no lemma."""
+    Path("Still.tla").write_text(
+        "---- MODULE Still ----\nEXTENDS Naturals\nVARIABLE d\n"
+        "Spec == d \\in {0, 1} /\\ [][d' = d + 7]_d\n====\n",
+        encoding="utf-8",
+    )
+    Path("Pairs.tla").write_text(
+        r"""---- MODULE Pairs ----
+EXTENDS Naturals
+CONSTANT Max
+VARIABLES here, away, quiet
+Init == here = 0 /\ away = 0 /\ quiet = FALSE
+Come == here + away < Max /\ here' = here + 2 /\ UNCHANGED <<away, quiet>>
+Go == here > 1 /\ here' = here - 2 /\ away' = away + 2 /\ UNCHANGED quiet
+Rest == quiet' = ~quiet /\ UNCHANGED <<here, away>>
+Spec == Init /\ [][Come \/ Go \/ Rest]_<<here, away, quiet>>
+Abstract == INSTANCE Still WITH d <- IF here = away + 1 THEN 1 ELSE 0
+Refines == Abstract!Spec
+====
+""",
+        encoding="utf-8",
+    )
+    Path("Pairs.cfg").write_text("SPECIFICATION Spec CONSTANT Max = 8 PROPERTY Refines", encoding="utf-8")
+    answer = ask("Pairs.tla", "--property", "Refines", "--budget", "0.01")
+    missing = "the steps of Come, Go are not known to be abstract steps, or to stutter"
+    assert (answer["exit"], answer["Refines"]["temporal"]["missing"]) == (11, missing)
+    assert missing in answer["text"]

@@ -46,12 +46,16 @@ def property_lines(
         yield f"  {show(part, width, 2)}"
     elif attempt.proved and temporal.checked is not None and outcome is None:
         yield from _verdict(name, attempt, temporal.checked, width)
+    elif temporal.spent:
+        yield f"{name} is not proved: {temporal.missing}"
     elif problem is None or outcome is None:
         yield f"{name} is not proved: the premises of each ranking that was tried are false in some instance"
     else:
         yield from () if quiet and attempt.proved else _reduction_lines(name, temporal, attempt.proved, width)
         if temporal.checked is None or not isinstance(outcome, Synthesised):
             yield from outcome_lines(problem, outcome, width, quiet, shown=shown)
+            if temporal.uncovered:
+                yield from textwrap.wrap(f"{name} is not proved: {temporal.missing}", width)
             return
         if not quiet:  # the search does not tell for which premise a lemma is needed
             yield from lemma_lines((replace(x, needs=()) for x in outcome.list_lemmas(name)), width, shown)

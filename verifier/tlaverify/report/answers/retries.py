@@ -61,6 +61,8 @@ def suggest_retries(answer: CheckAnswer) -> list[Retry]:
     if attempt.proved_for:
         options = _assume_options(show(formula, ONE_LINE) for formula in attempt.proved_for)
         return [Retry("if a proof for such constants is enough, assume them", options)]
+    if attempt.temporal is not None and attempt.temporal.spent:
+        return [_search_longer(attempt.temporal.spent)]
     if attempt.problem is not None and attempt.outcome is not None and _ends_with_invariant(attempt):
         return _retries_of_outcome(attempt.problem, attempt.outcome)
     return _assume_finite_sets(answer.check.name, attempt)
@@ -89,10 +91,14 @@ def _retries_of_outcome(problem: Problem, outcome: Inference) -> list[Retry]:
 def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
     if not outcome.spent:
         return [] if outcome.interrupted or outcome.open is None else [NAME_PREDICATE]
-    longer = Retry("search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
+    longer = _search_longer(outcome.spent)
     if outcome.interrupted or outcome.open is None:
         return [longer]
     return [longer, replace(NAME_PREDICATE, advice=f"or {NAME_PREDICATE.advice}")]
+
+
+def _search_longer(budget: float) -> Retry:
+    return Retry("search for longer", f"--budget {_BUDGET_FACTOR * budget:g}")
 
 
 def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
@@ -25,6 +25,7 @@ from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.question import SafetyGoal
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
+from tlaverify.search.invariance.partial_proof import list_open_premises
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
 from tlaverify.search.properties.graphs import StateGraph, explore_small_graphs
 from tlaverify.search.properties.outcome import PropertyOutcome
@@ -53,6 +54,8 @@ class PropertySearch:
     finding: Finding
     budget: float
     progress: Callable[[str], None]
+    _so_far: ProofAttempt = field(default_factory=lambda: ProofAttempt(has_begun=False))
+    """What to report if the budget ends now."""
 
     def attempt(self) -> ProofAttempt:
         """Search for a proof; for a property that the model violates, only for the missing fairness.
@@ -70,6 +73,11 @@ class PropertySearch:
                 attempt = replace(attempt, interrupted=True)
             except BudgetSpent:
                 pass  # the reduction says what is missing
+        if not (settled or attempt.proved or attempt.interrupted):
+            try:
+                attempt = self._add_uncovered_actions(attempt)
+            except BudgetSpent:  # the search is over, so its result must not get lost
+                attempt = self._add_uncovered_actions(attempt)
         return replace(attempt, seconds=time.perf_counter() - started)
 
     def prove_by_reduction(self, assumed: tuple[Term, ...] = ()) -> ProofAttempt:
@@ -85,7 +93,20 @@ class PropertySearch:
         except KeyboardInterrupt:
             return ProofAttempt(interrupted=True)
         except BudgetSpent:
-            return ProofAttempt(has_begun=False)
+            return self._so_far
+
+    def _add_uncovered_actions(self, attempt: ProofAttempt) -> ProofAttempt:
+        """Name the actions of an open refinement whose steps are not known to be abstract steps."""
+        temporal, outcome = attempt.temporal, attempt.outcome
+        if temporal is None or temporal.checked is not None or outcome is None:
+            return attempt
+        mapped = [action for part in temporal.parts for action in part.mapped]
+        try:
+            unproved = list_open_premises(outcome, [a.premise for a in mapped])
+        except KeyboardInterrupt:
+            return replace(attempt, interrupted=True)
+        names = dict.fromkeys(a.action.name for a in mapped if a.premise in unproved)
+        return replace(attempt, temporal=replace(temporal, uncovered=tuple(names)))
 
     def _prove_by_strategies(self) -> ProofAttempt | None:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
@@ -145,6 +166,7 @@ class PropertySearch:
 
     def _search_proof(self, assumed: tuple[Term, ...]) -> ProofAttempt:
         reducer, mapped, attempt = self._make_reducer(assumed), True, ProofAttempt()
+        self._so_far = ProofAttempt(temporal=PropertyOutcome(spent=self.budget))
         for _ in range(_MAX_ROUNDS):
             self.invariants.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
@@ -167,13 +189,13 @@ class PropertySearch:
             if attempt.outcome is None:  # the reducer has a new instance
                 continue
             premises_open = attempt.temporal is not None and attempt.temporal.checked is None
-            if (
-                attempt.interrupted
-                or not premises_open
-                or not any(a.targets for r in parts for a in r.mapped)
-            ):
+            if attempt.interrupted or not premises_open:
                 break
-            mapped = False
+            if not mapped:  # the attempt with a step map tells more about the failure
+                return self._so_far
+            if not any(a.targets for r in parts for a in r.mapped):
+                break
+            mapped, self._so_far = False, attempt
             pause(Cost.LONG_SEARCH)
         return attempt
 

@@ -24,6 +24,8 @@ class PropertyOutcome:
     fairness  further fairness conditions with which that part has a ranking in small instances.
     finite    constants that the proof needs to be finite sets, although nothing says that they are.
     repeating  the actions of the unranked part that no measure covers.
+    uncovered  the actions whose steps are not known to be steps of the abstract specification, or to stutter.
+    spent     the budget, if it ran out before the search had a result; else 0.
     plan, checked  the whole proof and its results; None unless the premises are proved.
     """
 
@@ -34,6 +36,8 @@ class PropertyOutcome:
     plan: PropertyPlan | None = None
     checked: Checked | None = None
     repeating: tuple[str, ...] = ()
+    uncovered: tuple[str, ...] = ()
+    spent: float = 0.0
 
     @property
     def missing(self) -> str:
@@ -42,6 +46,11 @@ class PropertyOutcome:
         needs += [f"{'strong ' if f.strong else ''}fairness of {_print_action(f)}" for f in self.fairness]
         if needs:
             return f"needs {' and '.join(needs)}"
+        if self.uncovered:
+            actions = ", ".join(self.uncovered)
+            return f"the steps of {actions} are not known to be abstract steps, or to stutter"
+        if self.spent:
+            return "the budget ran out before it was derived from premises"
         claim = self.unranked and self.unranked.claim
         if not isinstance(claim, Liveness):
             return ""
