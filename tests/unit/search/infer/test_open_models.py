@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 import tomllib
+from collections.abc import Container
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,9 @@ from tlaverify.frontends.cli.start import run
 MODELS = Path(__file__).parents[3] / "data" / "open"
 TWINS = tomllib.loads((MODELS / "twins.toml").read_text(encoding="utf-8"))
 Capture = pytest.CaptureFixture[str]
+COSTLY = {"Payments"}
+"""Its search takes as long as ten of the others."""
+CHEAPEST = {"Backoff", "Feed", "Routes", "Shipper"}
 
 ORBIT = r"""---- MODULE Orbit ----
 EXTENDS Naturals, TLC
@@ -36,8 +40,13 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def edit(module: str, old: str, new: str) -> None:
-    file = Path(f"{module}.tla")
+def list_models(slow: Container[str]) -> list[Any]:
+    """All models.  CI runs the ``slow`` ones, and the others are drills."""
+    return [pytest.param(m, marks=pytest.mark.slow if m in slow else pytest.mark.drill) for m in TWINS]
+
+
+def edit(module: str, old: str, new: str, suffix: str = "tla") -> None:
+    file = Path(f"{module}.{suffix}")
     text = file.read_text(encoding="utf-8")
     assert old in text
     file.write_text(text.replace(old, new), encoding="utf-8")
@@ -53,26 +62,38 @@ def write_orbit(configuration: str = "") -> None:
     Path("Orbit.cfg").write_text(f"SPECIFICATION Spec INVARIANT Inv {configuration}", encoding="utf-8")
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("module", TWINS)
+@pytest.mark.parametrize("module", list_models(CHEAPEST))
 def test_the_written_proof_is_accepted(capsys: Capture, module: str) -> None:
     assert infer(capsys, module, "--write", "Proof.tla")[0] == 0
     assert run(["check", "Proof.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("module", TWINS)
+@pytest.mark.parametrize("module", list_models(CHEAPEST))
 def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
     edit(module, *TWINS[module]["respelled"])
     assert infer(capsys, module)[0] == 0
 
 
+@pytest.mark.parametrize("module", list_models(TWINS.keys() - COSTLY))
+def test_the_model_is_proved_within_the_budget_of_its_twin(capsys: Capture, module: str) -> None:
+    assert infer(capsys, module, "--budget", str(TWINS[module]["budget"]))[0] == 0
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("module", TWINS)
+def test_a_twin_is_false(module: str) -> None:
+    edit(module, *TWINS[module]["bug"])
+    if "larger" in TWINS[module]:
+        old, new = TWINS[module]["larger"]
+        edit(module, old, new, suffix="cfg")
+    assert run(["check", f"{module}.cfg", "--fail-fast", "--jobs", "1"]) == 10
+
+
+@pytest.mark.parametrize("module", list_models(TWINS.keys() - COSTLY))
 def test_a_false_twin_is_not_proved(capsys: Capture, module: str) -> None:
     """Most of these bugs need larger constants than the model has, so the search has to meet them."""
     edit(module, *TWINS[module]["bug"])
-    assert infer(capsys, module, "--budget", "0.06")[0] in (10, 11)
+    assert infer(capsys, module, "--budget", str(TWINS[module]["budget"]))[0] in (10, 11)
 
 
 @pytest.mark.slow
