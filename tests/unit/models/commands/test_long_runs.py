@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import errno
 import os
+import re
 from collections import deque
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tlaverify.frontends.cli import console
 from tlaverify.models.modelcheck import checker, checkpoints, disk, exploration
 from tlaverify.models.modelcheck.resources import MemoryWatch
 
@@ -88,7 +91,13 @@ def test_a_run_that_is_resumed_twice(
 
 @pytest.mark.parametrize(
     ("harm", "words"),
-    [("cut", "was resumed"), ("flip", "it is damaged"), ("M.tla", "have changed"), ("M.cfg", "have changed")],
+    [
+        ("cut", "was resumed"),
+        ("flip", "it is damaged"),
+        ("length", "it is damaged"),
+        ("M.tla", "have changed"),
+        ("M.cfg", "have changed"),
+    ],
 )
 def test_a_checkpoint_that_does_not_fit(folder: Folder, harm: str, words: str) -> None:
     folder.module("M", GRID, PASSING)
@@ -99,6 +108,8 @@ def test_a_checkpoint_that_does_not_fit(folder: Folder, harm: str, words: str) -
         file.write_bytes(data[:-9])
     elif harm == "flip":
         file.write_bytes(data[:-1] + bytes([data[-1] ^ 1]))
+    elif harm == "length":  # the first record now seems to end beyond the file
+        file.write_bytes(bytes([data[0] ^ 1]) + data[1:])
     else:
         folder.edit(harm, "Typed", " Typed")
     assert folder.verify(CHECK) == 0
@@ -109,8 +120,21 @@ def test_a_full_disk_keeps_the_checkpoint(folder: Folder) -> None:
     folder.module("M", GRID, PASSING)
     assert fail_at_write(folder, 5, OSError(errno.ENOSPC, "No space left on device")) == 11
     assert "cannot write the checkpoint" in folder.output and "No space left" in folder.output
+    assert "make room on the disk" in folder.output and "--memory" not in folder.output
     assert folder.verify(CHECK) == 0
     assert "was resumed" in folder.output and "all 14641 states" in folder.output
+
+
+@pytest.mark.parametrize(
+    ("seconds", "flags", "is_shown"), [(0.0, "", True), (0.0, "--quiet", False), (inf, "", False)]
+)
+def test_a_long_run_is_not_silent_off_a_terminal(
+    folder: Folder, monkeypatch: pytest.MonkeyPatch, seconds: float, flags: str, is_shown: bool
+) -> None:
+    monkeypatch.setattr(console, "STATUS_SECONDS", seconds)
+    folder.module("M", GRID, PASSING)
+    assert folder.verify(f"check M.cfg --no-cache {flags}") == 0
+    assert bool(re.search(r"\d+ states, queue \d+, \d+ states/s, \d+ MiB", folder.output)) == is_shown
 
 
 def test_check_has_no_limit_unless_one_is_given(folder: Folder, monkeypatch: pytest.MonkeyPatch) -> None:
