@@ -7,7 +7,7 @@ whether the part succeeded.  Run a model once, and then again without each part 
 With ``--command inductive``, it records the rungs that ``verify inductive`` needs.
 
 A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``rung:`` and a name in ``LADDER``.
-A stage that is switched off may still be called by another one.  ``ablation.md`` has the results.
+``ablation.md`` has the results.
 """
 
 from __future__ import annotations
@@ -30,8 +30,10 @@ from tlaverify.search.infer.grammar.sources import SOURCES
 from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance import stages
-from tlaverify.search.invariance.outcome import Inference, Synthesised, is_open
+from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.stages.sources import STAGES, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 
 
 @dataclass
@@ -46,17 +48,19 @@ class Recorder:
         with self.log.open("a", encoding="utf-8") as file:
             print(part, goal, f"{seconds:.2f}", succeeded, sep="\t", file=file)
 
-    def run_stage(self, stage: stages.Stage, run: InferenceRun) -> Inference | None:
+    def run_stage(
+        self, attempt: Callable[[InferenceRun, Stage], Synthesised | None], run: InferenceRun, stage: Stage
+    ) -> Synthesised | None:
         began, succeeded = get_seconds_spent(), False
         try:
-            result = stage.attempt(run)
-            succeeded = result is not None and not is_open(result)
-        except Violated:
+            result = attempt(run, stage)
+            succeeded = result is not None
+        except (Violated, AssumptionsMissing):
             succeeded = True
             raise
         finally:
             self.write(stage.name, run.problem.name, get_seconds_spent() - began, succeeded)
-        if succeeded and isinstance(result, Synthesised):
+        if result is not None:
             atoms = {literal.atom for lemma in result.lemmas for literal in lemma.literals}
             for source in sorted({self.origins[atom] for atom in atoms & self.origins.keys()}):
                 self.write(f"atoms:{source}", run.problem.name, 0.0, True)
@@ -90,7 +94,7 @@ class Recorder:
 
 
 def main() -> None:
-    parts = [*(stage.name for stage in stages.STAGES), *(f"rung:{rung.name}" for rung in attempts.LADDER)]
+    parts = [*(stage.name for stage in STAGES), *(f"rung:{rung.name}" for rung in attempts.LADDER)]
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
@@ -99,11 +103,7 @@ def main() -> None:
     parser.add_argument("arguments", nargs=argparse.REMAINDER)
     flags = parser.parse_args()
     recorder = Recorder(flags.log)
-    kept_stages = [
-        replace(s, attempt=partial(recorder.run_stage, s))
-        for s in stages.STAGES
-        if s.name not in flags.without
-    ]
+    kept_stages = [stage for stage in STAGES if stage.name not in flags.without]
     kept_rungs = [
         replace(r, vary=partial(recorder.run_rung, r))
         for r in attempts.LADDER
@@ -111,6 +111,7 @@ def main() -> None:
     ]
     with (
         patch.object(stages, "STAGES", kept_stages),
+        patch.object(stages, "_run_stage", partial(recorder.run_stage, stages._run_stage)),
         patch.object(attempts, "LADDER", kept_rungs),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
         patch.object(_Rounds, "_record_proof", recorder.watch_proofs(_Rounds._record_proof)),

@@ -53,7 +53,9 @@ def test_a_step_for_each_action(
         trials = CellTrials(Checker(prover), Workspace(), tmp_path / "Proof.tla", (tmp_path,))
         by_action = LemmaProposal((), {None: ()}, by_action={None: ((), (), ())})
         proof = GraphView(problem, trials).propose(problem, by_action)
-        assert proof.find_failure(Depth.GLANCE) == (CellKey("Counted", 1) if open_steps else None)
+        assert proof.prover.prove_cells(proof, Depth.GLANCE) == (
+            CellKey("Counted", 1) if open_steps else None
+        )
     assert proof.graph.find_inductive_subset() == ([] if open_steps else ["Types", "Counted"])
     text = proof.write_module().text()
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text

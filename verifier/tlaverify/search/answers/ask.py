@@ -46,7 +46,7 @@ from tlaverify.search.invariance.model_graph import ModelGraph
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
 from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.stages import Stage, infer
+from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -62,7 +62,7 @@ class InvariantSearch:
     roots, proof_file, partial  as in ``run.InferOptions``.
     cache                       likewise.
     with_switches               whether a large system may assume the model's Booleans from the start.
-    stages                      as in ``infer``.
+    quick                       as in ``infer``.
     status                      as in ``run.Listener``.
     explored                    returns states of the TLC model; none if replacements have changed them, and
                                 None if the model's constants do not fit the question.
@@ -83,7 +83,7 @@ class InvariantSearch:
     partial: bool = False
     cache: SqliteCache | None = None
     with_switches: bool = False
-    stages: Sequence[Stage] = ()
+    quick: bool = False
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -219,7 +219,7 @@ class InvariantSearch:
                 budget=budget,
                 small=small,
                 shared=self._shared[problem.system],
-                stages=self.stages,
+                quick=self.quick,
             )
 
         problem = self.make_problem(goal, (*self.assumptions, *assumed))

@@ -28,7 +28,6 @@ from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.answers.subject import Question, Subject, find_check
 from tlaverify.search.engine.turns import ScheduledJob, Scheduler
-from tlaverify.search.invariance.stages import QUICK_STAGES
 from tlaverify.search.properties.proof.module import build_property_proof
 
 _BUDGET_SHARE: Final = 0.25
@@ -58,7 +57,7 @@ def prove_property(
 ) -> PropertyProof | None:
     """Search for a proof of a theorem in the file ``path``; None if that adds nothing.
 
-    quick  whether to try only ``QUICK_STAGES``, and only where the strategies of ``verify prove`` are slow.
+    quick  whether to try only the quick stages, and only where the strategies of ``verify prove`` are slow.
     """
     assert isinstance(theorem.unit, TheoremUnit)
     end, lines = theorem.unit.node.span, theorem.module.source.text.split("\n")
@@ -81,7 +80,7 @@ def prove_property(
             roots=tuple(roots),
             proof_file=None,
             status=on_status,
-            stages=QUICK_STAGES if quick else (),
+            quick=quick,
         )
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:

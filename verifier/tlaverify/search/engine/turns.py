@@ -229,6 +229,12 @@ def pause(cost: float) -> None:
         coroutine.scheduler.pause(at_checkpoint=True)
 
 
+def pause_if_due() -> None:
+    """Pause if the turn is over.  Unlike ``checkpoint``, this also counts inside ``suspend_checkpoints``."""
+    if isinstance(coroutine := getcurrent(), _Coroutine) and METER.spent >= METER.alarm:
+        coroutine.scheduler.pause(at_checkpoint=True)
+
+
 @contextmanager
 def limit_seconds(seconds: float) -> Iterator[None]:
     """Inside the ``with``, the job gets BudgetSpent at the first pause after this many nominal seconds."""
@@ -246,10 +252,7 @@ def limit_seconds(seconds: float) -> Iterator[None]:
 
 @contextmanager
 def suspend_checkpoints() -> Iterator[None]:
-    """Inside the ``with``, no job runs that shares objects with this one.
-
-    The code must not call ``pause``.
-    """
+    """Inside the ``with``, jobs that share objects with this one run only where it pauses by itself."""
     coroutine = getcurrent()
     if not isinstance(coroutine, _Coroutine):
         yield

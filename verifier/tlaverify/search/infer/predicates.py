@@ -60,7 +60,7 @@ def select_definitions(system: TransitionSystem, always: Sequence[Term]) -> tupl
             Synthesis(problem, strategy, space=space),
         )
         inductive = {_extract_formula(x): x for x in synthesis.state.lemmas}
-        if not isinstance(found := synthesis.run(proved=lambda _: True), LemmaProposal):
+        if not isinstance(found := synthesis.find_candidate(), LemmaProposal):
             return ()
     except (DiagnosticError, Violated):
         return ()

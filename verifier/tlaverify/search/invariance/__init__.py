@@ -6,7 +6,10 @@ checks the written proof, so nothing in this package is trusted.
     model_graph  what is proved about a model, and under which assumptions
     proof        enters a proposed invariant into the graph of the model
     checked      checks the module of a finished proof
-    stages       the order in which proofs and searches for lemmas are tried
+    proposal     what a source of lemmas yields, and the feedback that it gets
+    decide       the one loop that proves the cells of proposals
+    candidates   proposes formulas again and again, without those that the prover rejects
+    stages       the sources, in the order in which they are tried
 
 ``stages.infer`` is the entry point.
 """

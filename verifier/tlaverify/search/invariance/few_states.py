@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.binders import bind, fresh
@@ -25,10 +26,17 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import search_instance
+from tlaverify.search.engine.effort import Effort
+from tlaverify.search.graph.cells import NEXT, CellKey, CellPlan, CellProof, join_steps
+from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import Typing
+from tlaverify.search.invariance.proof import GraphView, InvariantProof
 
 _MAX_STATES: Final = 64
 """The largest number of states.  Each of them takes about half a second."""
+_STATES_EFFORT: Final = Effort("", 0.9)
+"""The steps of an enumeration are true, so they get nearly all.  Only 1 would search for counterexamples."""
 
 
 def enumerate_states(problem: Problem) -> dict[Term, Term]:
@@ -56,6 +64,25 @@ def enumerate_states(problem: Problem) -> dict[Term, Term]:
         return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
     except NotExplored:
         return {}
+
+
+def plan_proof_by_states(
+    problem: Problem, successors: Mapping[Term, Term], trials: CellTrials
+) -> InvariantProof:
+    """Begin a proof whose only conjunct is the disjunction of the states, with a step for each state."""
+    model = GraphView(problem, trials)  # this proof neither uses nor yields lemmas
+    every = model.whole.name_formula(disjunction([*successors]), "States")
+    proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
+    plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), expanded=True)
+    scope, steps = proof.scope, []
+    by_next = scope.cite(plan, (), scope.list_definitions([problem.system.next]), is_action=True)
+    for number, (state, after) in enumerate(successors.items(), 1):
+        premises = (scope.print_operand(state),)
+        case = CellProof(scope.print_operand(after), premises, proof.outline.system.next, proof=by_next)
+        steps.append(case.as_step(str(number)))
+    draft = join_steps(steps, [every.name], level=2)
+    proof.graph.plans[CellKey(every.name, NEXT)] = replace(plan, draft=draft, effort=_STATES_EFFORT)
+    return proof
 
 
 def _describe_state(variables: Sequence[Symbol], state: State) -> Term:

@@ -9,14 +9,13 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.graph import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.sentence import write_sentence
 from tlaverify.search.infer.learn.reasons import TYPES, Reason
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.apart import Apart
-from tlaverify.search.invariance.checked import Checked, check_module
+from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.proof import InvariantProof
 
@@ -143,16 +142,3 @@ def is_open(outcome: Inference) -> bool:
     if isinstance(outcome, Inconclusive):
         return not outcome.interrupted
     return bool(outcome.checked.unproved) and not (outcome.checked.interrupted or outcome.interrupted)
-
-
-def check_proof(proof: InvariantProof) -> Synthesised:
-    """Write and check the module of a proof whose cells have been attempted."""
-    return Synthesised(check_module(proof, proof.write_module(), proof.prover.trials), proof.lemmas)
-
-
-def try_proof(proof: InvariantProof, depth: Depth) -> Synthesised | None:
-    """Prove the open cells, and check the module.  Returns None if a step fails."""
-    if proof.find_failure(depth):
-        return None
-    result = check_proof(proof)
-    return None if is_open(result) else result

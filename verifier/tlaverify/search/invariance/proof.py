@@ -11,7 +11,6 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
-from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.builder import CellBuilder
 from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role
@@ -128,10 +127,6 @@ class InvariantProof(CellBuilder):
             return replace(plan, quorums=True)
         return replace(plan, facts=self.sizes.choose_first(key, plan.premises, bool(proposal.needs)))
 
-    def find_failure(self, depth: Depth, locate: bool = False) -> CellKey | None:
-        """Prove the open cells until one fails, and return that one.  Raises KeyboardInterrupt."""
-        return self.prover.prove_cells(self, depth, locate=locate)
-
     @property
     def loses_types(self) -> bool:
         """Whether the consecution of the type invariant has failed."""
@@ -223,18 +218,6 @@ class GraphView:
         """Like ``propose``, for state predicates of which each may assume all others."""
         lemmas = map(self.whole.wrap_predicate, predicates)
         return self.propose(problem, LemmaProposal(tuple(lemmas), {}), implied)
-
-    def propose_consequence(
-        self, problem: Problem, predicates: Iterable[Term], depth: Depth
-    ) -> InvariantProof | None:
-        """Begin a proof in which the predicates imply the goal; None unless that implication is proved."""
-        proof = self.propose_predicates(problem, predicates, implied=True)
-        key = CellKey(proof.target.name, NEXT)
-        if key not in proof.graph.list_open_cells():
-            return proof
-        if proof.target == proof.types or self.prover.prove_cells(proof, depth, [key]):
-            return None
-        return proof
 
     def add(self, proof: InvariantProof) -> None:
         """Take over the rows of a proof whose module is checked."""

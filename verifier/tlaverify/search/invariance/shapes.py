@@ -1,29 +1,28 @@
 """The strongest types and shapes that are inductive without lemmas, for the variables that the goals read.
 
 Each variable begins with its whole type.  A fact that a spliced state or the prover rejects gives way to a
-larger type, and then to the facts about the parts of the value.  Source: Flanagan and Leino, "Houdini, an
-annotation assistant for ESC/Java" (2001).
+larger type, and then to the facts about the parts of the value.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
-from tlaverify.search.engine.turns import suspend_checkpoints
+from tlaverify.search.engine.turns import pause_if_due, suspend_checkpoints
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.paths import Path
 from tlaverify.search.infer.mining.selection import TRIES
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, extract_typing
-from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.weaker_types import find_unpreserved
+from tlaverify.search.infer.problem.types import Typing, build_typing
+from tlaverify.search.invariance.candidates import propose_types, select_inductive
+from tlaverify.search.invariance.proposal import Feedback, Proposals
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,16 +95,9 @@ class Shapes:
     """
 
     def __init__(
-        self,
-        mine: Mine,
-        problem: Problem,
-        read: set[Symbol],
-        model: GraphView,
-        unproved: set[Term],
-        only_domains: bool = False,
+        self, mine: Mine, problem: Problem, read: set[Symbol], unproved: set[Term], only_domains: bool = False
     ) -> None:
         self.mine: Final = mine
-        self._model: Final = model
         self.read: Final = read
         self.facts: list[Term] = []
         self.demoted: Final[dict[Symbol, list[Term]]] = {}
@@ -119,6 +111,7 @@ class Shapes:
         if not only_domains:
             mine.splicer.splice([], read, TRIES // 2 if mine.is_quick else 2 * TRIES)
         self.is_complete = False
+        self._failures = 0
 
     def _allow_negatives(self, candidate: _Candidate) -> _Candidate:
         """Whether a number that is computed from integers stays in Nat mostly depends on lemmas."""
@@ -131,36 +124,47 @@ class Shapes:
         has_wider_type = candidate.formula in candidate.path.list_type_facts()[:-1]
         return candidate.if_false[0] if has_negatives and has_wider_type else candidate
 
-    def complete(self) -> None:
+    def complete(self) -> Proposals[None]:
         """Weaken the candidates until they are proved.  Several goals may do this in turns."""
-        failures = 0
-        while not self.is_complete:
-            rejected = len(self.unproved)
-            with suspend_checkpoints():
-                if not self._weaken():
-                    self._conclude()
-            failures += len(self.unproved) > rejected
-            if failures > 1 and not self.is_complete:  # only failures take long, and one is common
-                checkpoint()
+        with suspend_checkpoints():
+            yield from select_inductive(self, partial(propose_types, self._problem))
+        if not self.is_complete:
+            self._conclude()
 
-    def _weaken(self) -> bool:
-        """Replace the candidates that fail.  Returns False if none does."""
-        if not (candidates := self._candidates):
+    def choose(self) -> Sequence[Term] | None:
+        """Weaken the candidates as far as that needs no prover.  Returns None if nothing is left to prove."""
+        while self._candidates and not self.is_complete:
+            if self._weaken_refuted():
+                continue
+            if self.mine.is_quick:
+                self._candidates = list(map(self._allow_negatives, self._candidates))
+            if not self._weaken_unproved():
+                return [candidate.formula for candidate in self._candidates]
+        return None
+
+    def revise(self, feedback: Feedback) -> bool:
+        self.unproved.update(feedback.rejected)
+        self._weaken_unproved()
+        self._failures += 1
+        if self._failures > 1:  # only failures take long, and one is common
+            pause_if_due()
+        return True
+
+    def _weaken_refuted(self) -> bool:
+        """Replace the candidates that have a counterexample.  Returns False if none has."""
+        if not (false := self._find_refuted(self._candidates)):
             return False
-        if false := self._find_refuted(candidates):
-            candidates = _exchange(candidates, false, lambda old: old.if_false)
-            copies = self._find_copies(false, candidates)
-            self._candidates = _exchange(candidates, copies, lambda old: old.if_unproved)
-            return True
-        if self.mine.is_quick:
-            candidates = list(map(self._allow_negatives, candidates))
-        facts = [candidate.formula for candidate in candidates]
-        if self.unproved.isdisjoint(facts):
-            self.unproved.update(find_unpreserved(self._model, self._problem, facts))
-        failed = [candidate for candidate in candidates if candidate.formula in self.unproved]
+        candidates = _exchange(self._candidates, false, lambda old: old.if_false)
+        copies = self._find_copies(false, candidates)
+        self._candidates = _exchange(candidates, copies, lambda old: old.if_unproved)
+        return True
+
+    def _weaken_unproved(self) -> bool:
+        """Replace the candidates that the prover has rejected.  Returns False if there is none."""
+        failed = [candidate for candidate in self._candidates if candidate.formula in self.unproved]
         # Without its shape, nothing can be proved about the parts of a value.
         lost = {part for c in failed if c.formula == c.path.shape for part in c.path.list_descendants()}
-        candidates = _exchange(candidates, failed, lambda old: old.if_unproved)
+        candidates = _exchange(self._candidates, failed, lambda old: old.if_unproved)
         self._candidates = [candidate for candidate in candidates if candidate.path not in lost]
         return bool(failed)
 
@@ -184,13 +188,10 @@ class Shapes:
         self._adopted, self.facts, self.is_complete = typing, [typing.formula], True
         self.read.update(typing.types)
 
-    def build_typing(self) -> Typing:
+    @property
+    def typing(self) -> Typing:
         """The proved facts as a type invariant."""
-        if self._adopted is not None:
-            return self._adopted
-        formula = conjunction(self.facts)
-        found = extract_typing(self._problem.system, formula, "")
-        return Typing({} if found is None else found.types, formula)
+        return self._adopted or build_typing(self._problem.system, conjunction(self.facts))
 
     def _find_refuted(self, candidates: list[_Candidate]) -> list[_Candidate]:
         """The candidates that are false in a reachable state, or after a step from a spliced one."""

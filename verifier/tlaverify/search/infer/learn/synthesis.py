@@ -143,19 +143,24 @@ class Synthesis:
         needed = get_dependencies(system).reach(variables)
         return [lemma for v, lemma in self.state.types.items() if v in needed]
 
-    def run(
+    def run(self) -> LemmaProposal | Stop:
+        """Return an invariant without a CTI in any instance, or the reason for stopping."""
+        while True:
+            found = self.find_candidate()
+            if isinstance(found, Stop) or self.passes_tests(found):
+                return found
+
+    def find_candidate(
         self,
         rounds: float = math.inf,
-        proved: Callable[[LemmaProposal], bool] = lambda _: False,
         on_round: Callable[[], None] = lambda: None,
         share: float = 0.0,
         is_late: Callable[[], bool] = lambda: False,
     ) -> LemmaProposal | Stop:
-        """Return an invariant without a CTI in any instance, or the reason for stopping.
+        """Like ``run``, but without the test instances.  A proof makes them unnecessary.
 
         rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
         share   cheap rounds go on until the search has used this share of its budget.
-        proved  tries a quick proof of an invariant. If it succeeds, the test instances are skipped.
         is_late  tells whether to pause before the next round, whatever its number.
         """
         state = self.state
@@ -166,9 +171,7 @@ class Synthesis:
                 graph = select_lemmas(self.oracles, state.lemmas, state.proved, self.list_open_types)
                 if self.strategy.minimises:
                     graph = shrink_proposal(self.oracles, graph, state.proved, self.list_open_types)
-                if proved(graph) or self._passes_tests(graph):
-                    return graph
-                continue
+                return graph
             self.last = cti
             if is_late():
                 return Stop.PAUSED
@@ -333,7 +336,7 @@ class Synthesis:
         state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 
-    def _passes_tests(self, graph: LemmaProposal) -> bool:
+    def passes_tests(self, graph: LemmaProposal) -> bool:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
         sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)

@@ -141,6 +141,12 @@ def _rank(typing: Typing) -> tuple[int, bool]:
     return len(typing.types), bool(typing.name)
 
 
+def build_typing(system: TransitionSystem, formula: Term) -> Typing:
+    """The formula as a type invariant, also if it gives no variable a type."""
+    found = extract_typing(system, formula, "")
+    return Typing({} if found is None else found.types, formula)
+
+
 def extract_typing(system: TransitionSystem, formula: Term, name: str) -> Typing | None:
     """Read types from the conjuncts of a formula.
 

@@ -20,75 +20,75 @@ from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem, widen_types
-from tlaverify.search.invariance.outcome import Synthesised
-from tlaverify.search.invariance.stages.mined import SelectionProver, has_own_lemmas
+from tlaverify.search.invariance.proposal import Proposals
+from tlaverify.search.invariance.stages.mined import MinedLemmas, has_own_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun
 
+CONJECTURES: Final = "conjectures"
+"""The name of this source."""
 _SELECTION_SECONDS: Final = (1.0, 3.0)
 """The nominal seconds for a selection in each round.  One or two lemmas fit into the first."""
 _MAX_WASTE: Final = 4.0
 """After so many nominal seconds without a proof, no goal of the model gets a second round."""
 
 
-def try_conjectures_first(run: InferenceRun) -> Synthesised | None:
-    """Go before the learners if these would be slow.  Otherwise they are as fast, and miss nothing."""
+def should_conjecture_first(run: InferenceRun) -> bool:
+    """Whether the learners would be slow.  Otherwise they are as fast, and miss nothing."""
     problem, system = run.problem, run.problem.system
     if run.mines_quickly:
-        return None  # that stage has the conjectures, too
+        return False  # that source has the conjectures, too
     with suppress(NotExplored):
         is_consensus = not run.has_many_goals and STRATEGIES["quorum-sequences"].applies(problem)
         if is_consensus or has_own_lemmas(run):
-            return None  # each has a stage of its own
+            return False  # each has a source of its own
     if run.is_large or (run.has_many_goals and run.has_arithmetic):
-        return try_conjectures(run)
+        return True
     if any(find_uses(text, system) for text in (problem.searched, system.next)):
-        return try_conjectures(run)
+        return True
     if not run.has_arithmetic:
-        return None
+        return False
     pause(Cost.WRITTEN)
     mine = run.find_quick_mine()
-    return try_conjectures(run) if mine and (mine.conjectures.shifted or mine.conjectures.laws) else None
+    return mine is not None and bool(mine.conjectures.shifted or mine.conjectures.laws)
 
 
-def try_conjectures(run: InferenceRun) -> Synthesised | None:
-    """Prove the goal with the conjectures that exclude its spliced counterexamples.  Raises Violated."""
+def propose_conjectures(run: InferenceRun) -> Proposals[None]:
+    """The conjectures that exclude the goal's spliced counterexamples.  Raises Violated."""
     if run.has_conjectured:
-        return None
+        return
     run.has_conjectured = True
     pause(Cost.WRITTEN)
     run.on_status("trying equations and bounds")
     if (mine := run.find_quick_mine()) is None:
-        return None
+        return
     problem, shared = _choose_types(run), run.shared
     goal, types = problem.searched, problem.typing.formula
     for walks in mine.evidence:
         walks.check(problem.goal)
     if types in shared.unproved or not mine.is_true(goal) or not mine.is_true(types):
-        return None
+        return
     selection = FactSelection(mine, goal, [types], {}, lambda: shared.proved.statements, with_clauses=False)
     selection.require(goal, [*_list_witnesses(problem, mine), *_list_finite_sets(problem, mine)])
     if problem.typing.open and types != goal:
         selection.require(goal, [types])
-    found = _prove_in_rounds(run, problem, selection)
+    yield from _propose_in_rounds(run, problem, selection)
     if types in selection.banned - {goal}:
         shared.unproved.add(types)
-    return found
 
 
-def _prove_in_rounds(run: InferenceRun, problem: Problem, selection: FactSelection) -> Synthesised | None:
+def _propose_in_rounds(run: InferenceRun, problem: Problem, selection: FactSelection) -> Proposals[None]:
     """The easy goals of a model go first, because the others often need them as lemmas."""
-    prover, shared = SelectionProver(run, problem, selection, deepest=Depth.PATIENT), run.shared
+    lemmas = MinedLemmas(run, problem, selection, deepest=Depth.PATIENT)
     for seconds in _SELECTION_SECONDS:
         selection.seconds, began = seconds, get_seconds_spent()
         with suspend_checkpoints():  # or several goals would select and prove the same lemmas side by side
-            found = prover.prove()
-        shared.conjecturing = 0.0 if found else shared.conjecturing + get_seconds_spent() - began
-        if found or not selection.is_late:
-            return found
+            yield from lemmas.select()
+        run.shared.note_waste(CONJECTURES, get_seconds_spent() - began)
+        if not selection.is_late:
+            return
         pause(Cost.WRITTEN)
-        if shared.conjecturing > _MAX_WASTE:
-            break
-    return None
+        if run.shared.wasted.get(CONJECTURES, 0.0) > _MAX_WASTE:
+            return
 
 
 def _choose_types(run: InferenceRun) -> Problem:

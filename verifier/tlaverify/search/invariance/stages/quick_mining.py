@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import partial
 from typing import Final
 
 from tlaverify.kernel.mentions import reached, variables_in
@@ -14,17 +15,17 @@ from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.mining.walks import walk_corner_cases, walk_larger_instances
 from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.mined import (
-    SelectionProver,
+    MinedLemmas,
     begin_selection,
     find_shapes,
     list_sources,
-    prove_from_domains,
-    try_domains,
+    propose_domains,
+    propose_with_domains,
 )
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.without_search import try_as_consequence
+from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _FEW_VARIABLES: Final = 3
 """A goal about more variables is mostly a type invariant, which their domains cannot prove."""
@@ -47,23 +48,23 @@ def refute_with_unusual_constants(run: InferenceRun) -> None:
         walks.check(problem.goal)
 
 
-def try_own_domains(run: InferenceRun) -> Synthesised | None:
-    """Prove a small goal of a large model before any type, because the types may never be proved."""
+def propose_own_domains(run: InferenceRun) -> Proposals[None]:
+    """A small goal of a large model before any type, because the types may never be proved."""
     mine = _find_mine(run)
     if mine is None or not _may_need_no_types(run, mine):
-        return None
-    found = try_domains(run, mine, Depth.GLANCE)
-    if found or not find_folds([mine.system.next], mine.system):
-        return found
+        return
+    yield from propose_domains(run, mine, Depth.GLANCE)
+    if not find_folds([mine.system.next], mine.system):
+        return
     # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
     pause(Cost.WRITTEN)
     selection = FactSelection(mine, run.problem.searched, (), {}, lambda: run.shared.proved.statements)
     selection.seconds = _SELECTION_SECONDS
     with suspend_checkpoints():
         if not selection.complete():
-            return None
+            return
         own = variables_in(run.problem.searched, mine.system.definitions)
-        return prove_from_domains(run, mine, [*_guess_types(mine, own), *selection.lemmas], Depth.BRIEF)
+        yield from propose_with_domains(run, mine, [*_guess_types(mine, own), *selection.lemmas], Depth.BRIEF)
 
 
 def _guess_types(mine: Mine, variables: Iterable[Symbol]) -> list[Term]:
@@ -82,10 +83,10 @@ def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
     return used.isdisjoint(_ARITHMETIC) and not (has_sequences and "DOMAIN" in used)
 
 
-def try_quick_mining(run: InferenceRun) -> Synthesised | None:
-    """Like ``try_mining``.  The small goals go first, because the others often need them as lemmas."""
+def propose_quickly_mined(run: InferenceRun) -> Proposals[None]:
+    """Like ``propose_mined``.  The small goals go first, because the others often need them as lemmas."""
     if (mine := _find_mine(run)) is None:
-        return None
+        return
     goal, sources = run.problem.searched, list_sources(run.problem)
     cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
     pause(cost)
@@ -94,18 +95,15 @@ def try_quick_mining(run: InferenceRun) -> Synthesised | None:
         cost += Cost.SEARCH
         pause(cost)
     run.on_status("mining facts from random walks")
-    if found := try_as_consequence(run):
-        return found
+    yield from propose_proved_conjuncts(run)
     shapes = find_shapes(run, mine, sources if run.is_large else set(mine.system.variables))
-    shapes.complete()
-    prover = begin_selection(run, mine, shapes)
-    prover.selection.require(goal, mine.list_stronger_forms(goal))
+    yield from shapes.complete()
+    lemmas = begin_selection(run, mine, shapes)
+    lemmas.selection.require(goal, mine.list_stronger_forms(goal))
     if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
-        prover.selection.add_bounds(None)
-    if found := _prove_in_turns(prover, cost):
-        return found
+        lemmas.selection.add_bounds(None)
+    yield from _propose_in_turns(lemmas, cost)
     pause(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
-    return None
 
 
 def _find_mine(run: InferenceRun) -> Mine | None:
@@ -114,17 +112,13 @@ def _find_mine(run: InferenceRun) -> Mine | None:
     return mine if mine and mine.is_true(run.problem.searched) else None
 
 
-def _prove_in_turns(prover: SelectionProver, cost: float) -> Synthesised | None:
+def _propose_in_turns(lemmas: MinedLemmas, cost: float) -> Proposals[None]:
     """Pause only after a setback.  With shorter turns, goals would work on the same lemmas at once."""
-    prover.selection.seconds = _SELECTION_SECONDS
-    attempts = prover.list_attempts()
+    lemmas.selection.seconds = _SELECTION_SECONDS
+    lemmas.on_failure = partial(pause, cost)
     while True:
-        try:
-            with suspend_checkpoints():
-                if found := next(attempts):
-                    return found
-        except StopIteration:
-            if not prover.selection.is_late:
-                return None
-            attempts = prover.list_attempts()
+        with suspend_checkpoints():
+            yield from lemmas.select()
+        if not lemmas.selection.is_late:
+            return
         pause(cost)

@@ -1,64 +1,130 @@
-"""Sources of lemmas that need no circuit.  A source only proposes state predicates; the prover selects."""
+"""The one list of all that is tried for a goal: sources of lemmas, and two searches for violations."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
-from typing import Final
+from collections.abc import Callable
+from dataclasses import KW_ONLY, dataclass
+from functools import partial
+from typing import Final, TypeAlias
 
-from tlaverify.kernel.term import Term
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.invariance.outcome import Synthesised, try_proof
-from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.candidates import select_predicates
+from tlaverify.search.invariance.proposal import Proposals
+from tlaverify.search.invariance.stages.conjectured import (
+    CONJECTURES,
+    propose_conjectures,
+    should_conjecture_first,
+)
+from tlaverify.search.invariance.stages.mined import (
+    has_own_lemmas,
+    propose_mined,
+    refute_at_numerals,
+    should_mine_first,
+)
+from tlaverify.search.invariance.stages.quick_mining import (
+    propose_own_domains,
+    propose_quickly_mined,
+    refute_with_unusual_constants,
+)
+from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
+from tlaverify.search.invariance.stages.with_lemmas import propose_until_late, take_turn
+from tlaverify.search.invariance.stages.without_search import (
+    propose_all_states,
+    propose_fewer_types,
+    propose_no_lemmas,
+    propose_own_predicates,
+)
 
 
 @dataclass(frozen=True, slots=True)
-class LemmaSource:
-    """``propose`` returns state predicates that may be invariants.  A false one only costs time.
+class _Entry:
+    """A place in ``STAGES``.
 
-    depth  how hard the prover tries each cell.  The likelier the predicates, the deeper.
+    for_invariants, for_steps  whether it applies to problems without and with step goals.
+    is_quick  whether it takes only a second or two.  ``verify prove`` tries these before its own strategies.
+    when      is asked when its turn has come.
     """
 
     name: str
-    propose: Callable[[InferenceRun], Sequence[Term]]
-    depth: Depth
+    _: KW_ONLY
+    for_invariants: bool = True
+    for_steps: bool = False
+    is_quick: bool = False
+    when: Callable[[InferenceRun], bool] = lambda _: True
+
+    def suits(self, problem: Problem, quick: bool) -> bool:
+        if quick and not self.is_quick:
+            return False
+        return self.for_steps if problem.steps else self.for_invariants
 
 
-def _propose_hints(run: InferenceRun) -> Sequence[Term]:
+@dataclass(frozen=True, slots=True)
+class LemmaSource(_Entry):
+    """``propose`` yields guesses.  It raises Violated if it meets a state that violates the goal."""
+
+    propose: Callable[[InferenceRun], Proposals[None]]
+
+
+@dataclass(frozen=True, slots=True)
+class Refuter(_Entry):
+    """``refute`` proposes nothing.  It raises Violated if other constants violate the goal."""
+
+    refute: Callable[[InferenceRun], None]
+
+
+Stage: TypeAlias = LemmaSource | Refuter
+
+
+def _propose_hints(run: InferenceRun) -> Proposals[None]:
     """The learners get the hints, too.  But circuits cannot express all of them, and may misjudge others."""
-    return run.problem.additions.hints
+    if hints := run.problem.additions.hints:
+        pause(Cost.WRITTEN)
+        run.on_status("trying the hints")
+        yield from select_predicates(run.problem, hints, Depth.THOROUGH)
 
 
-LEMMA_SOURCES: Final = (LemmaSource("hints", _propose_hints, Depth.THOROUGH),)
+def _has_lemmas_and_mines_first(run: InferenceRun) -> bool:
+    return should_mine_first(run) and has_own_lemmas(run)
 
 
-def try_proposed_lemmas(run: InferenceRun) -> Synthesised | None:
-    """Try the predicates of one source after the other."""
-    for source in LEMMA_SOURCES:
-        if predicates := source.propose(run):
-            pause(Cost.WRITTEN)
-            run.on_status(f"trying the {source.name}")
-            if found := prove_with_predicates(run, run.problem, predicates, source.depth):
-                return found
-    return None
+def _was_learner_late(run: InferenceRun) -> bool:
+    return run.learner_was_late
 
 
-def prove_with_predicates(
-    run: InferenceRun, problem: Problem, predicates: Sequence[Term], depth: Depth
-) -> Synthesised | None:
-    """Prove the goal with those of the predicates whose cells are proved."""
-    model, kept = run.shared.proved, list(dict.fromkeys(predicates))
-    while kept:
-        proof = model.propose_consequence(problem, kept, Depth.BRIEF) or model.propose_predicates(
-            problem, kept
-        )
-        failed = proof.find_failure(depth, locate=True)
-        if failed is None:
-            return try_proof(proof, depth)
-        names = [conjunct.name for conjunct in proof.lemmas.values()]
-        if failed.conjunct not in names:  # fewer premises would not help the goal or the types
-            return None
-        del kept[names.index(failed.conjunct)]
-    return None
+_begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
+
+STAGES: Final[tuple[Stage, ...]] = (
+    LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
+    LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
+    # For a model with many invariants (ADR 085).
+    Refuter("unusual-constants", refute_with_unusual_constants),
+    LemmaSource("own-domains", propose_own_domains),
+    LemmaSource("quick-mining", propose_quickly_mined),
+    # Before the learners, where their circuits would miss something or be slow (ADR 055, 081).
+    Refuter("constants-from-numerals", refute_at_numerals),
+    LemmaSource(CONJECTURES, propose_conjectures, is_quick=True, when=should_conjecture_first),
+    LemmaSource("own-predicates", propose_own_predicates, when=_has_lemmas_and_mines_first),
+    LemmaSource("mining", propose_mined, when=should_mine_first),
+    # The usual way.
+    LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
+    LemmaSource("enumeration", propose_all_states),
+    LemmaSource("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True), for_steps=True),
+    LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
+    LemmaSource(LEARNER, propose_until_late),
+    LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
+    # A slow learner lets mining go first.
+    LemmaSource("mining", propose_mined, when=_was_learner_late),
+    LemmaSource("general-resumed", _begin_learner, when=_was_learner_late),
+    # What was left out above.
+    LemmaSource(CONJECTURES, propose_conjectures),
+    LemmaSource("mining", propose_mined),
+    LemmaSource("mining", propose_mined),  # again, if other goals have new lemmas
+    # This comes late, because a step goal is slow for each state.
+    LemmaSource("enumeration", propose_all_states, for_invariants=False, for_steps=True),
+    # The long searches get the rest of the budget (ADR 029).
+    LemmaSource("short-clauses", partial(take_turn, name="short-clauses"), for_steps=True),
+    LemmaSource("general-resumed", partial(take_turn, name=LEARNER), for_steps=True),
+)
+"""``python -m bench ablate`` measures the stages by their names."""

@@ -30,6 +30,8 @@ from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.shapes import Shapes
 
+LEARNER: Final = "general"
+"""The name of the main strategy, and of the source that gives it its first turn."""
 _MANY_GOALS: Final = 4
 """A learner takes about two seconds for each goal, while all goals share the mined facts."""
 _LEARNER_SECONDS: Final = 8.0
@@ -41,8 +43,7 @@ class SharedState:
     """What the inferences for the goals of one system share.
 
     open_types  the type invariants that the prover did not find inductive.
-    learning    the nominal seconds of the learner's first turns since it has last proved a goal.
-    conjecturing  the same for the conjectures.
+    wasted      by the name of a source, the nominal seconds that it has noted since it last proved a goal.
     typing      a proved type invariant for all variables.
     shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
@@ -56,8 +57,7 @@ class SharedState:
     proved: GraphView
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
-    learning: float = 0.0
-    conjecturing: float = 0.0
+    wasted: dict[str, float] = field(default_factory=dict)
     shapes: list[Shapes] = field(default_factory=list)
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
@@ -72,7 +72,10 @@ class SharedState:
     @property
     def learns_slowly(self) -> bool:
         """Whether the learner may be enumerating clumsy lemmas, so that mining should get a turn."""
-        return self.learning > _LEARNER_SECONDS
+        return self.wasted.get(LEARNER, 0.0) > _LEARNER_SECONDS
+
+    def note_waste(self, source: str, seconds: float) -> None:
+        self.wasted[source] = self.wasted.get(source, 0.0) + seconds
 
     def add(self, result: Synthesised) -> None:
         """Record a complete proof."""
@@ -119,6 +122,7 @@ class InferenceRun:
 
     widened    whether the types had to be widened, because steps may leave their intervals.
     implied_by  the number of proved conjuncts that did not imply the goal when that was last tried.
+    learner_was_late  whether the learner has left its first turn early, so that mining goes first.
     mined_with  the number of proved lemmas when mining was last tried; None if it was not.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
@@ -138,6 +142,7 @@ class InferenceRun:
     shared: SharedState
     widened: bool = False
     has_conjectured: bool = False
+    learner_was_late: bool = False
     implied_by: int = 0
     mined_with: int | None = None
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
@@ -152,6 +157,12 @@ class InferenceRun:
     def awaits_mining(self) -> bool:
         """Whether a later stage will mine lemmas from the states of a TLC model."""
         return self.problem.model is not None and self.mined_with is None and not self.problem.steps
+
+    @property
+    def has_open_types(self) -> bool:
+        """Whether the prover has failed for the types, and no goal has proved them since."""
+        types = self.problem.typing.formula
+        return types in self.shared.open_types and not self.shared.proved.find(types)
 
     @cached_property
     def is_large(self) -> bool:
@@ -169,7 +180,7 @@ class InferenceRun:
 
     @cached_property
     def mines_quickly(self) -> bool:
-        """Whether the search begins with ``try_quick_mining``.  The laws of a fold need whole types."""
+        """Whether the search begins with ``propose_quickly_mined``.  The laws of a fold need whole types."""
         problem = self.problem
         is_suitable = problem.model is not None and not problem.steps and self.has_many_goals
         has_slow_circuits = self.is_large or self.has_large_helpers or self.has_arithmetic

@@ -1,10 +1,10 @@
-"""One strategy's turn: synthesise an invariant, prove it, and learn from refuted steps."""
+"""One strategy's turn: synthesise an invariant, propose it, and learn from refuted steps."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Sequence
-from dataclasses import replace
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
 
@@ -16,9 +16,8 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, search_instance
-from tlaverify.search.engine.turns import Cost, get_share_left, note_progress, pause
+from tlaverify.search.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
 from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import make_readable
 from tlaverify.search.infer.cti.refusal import NotSearched
@@ -33,17 +32,10 @@ from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.open_step import open_step
-from tlaverify.search.invariance.outcome import (
-    Falsified,
-    Inconclusive,
-    Inference,
-    Synthesised,
-    check_proof,
-    is_open,
-)
-from tlaverify.search.invariance.proof import InvariantProof
-from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.weaker_types import keep_needed_types, propose_weaker_types
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
+from tlaverify.search.invariance.weaker_types import keep_needed_types, propose_weaker_types, replace_types
 
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
@@ -55,59 +47,94 @@ _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
 
+class AssumptionsMissing(Exception):
+    """The goal is false for constants that the module probably means to exclude."""
+
+    def __init__(self, result: Falsified) -> None:
+        super().__init__()
+        self.result: Final = result
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """How a search has ended without a proof.  ``feedback`` is None if it has found no invariant."""
+
+    result: Synthesised | Inconclusive
+    feedback: Feedback | None = None
+
+
+def propose_until_late(run: InferenceRun) -> Proposals[None]:
+    """The first turn of the main learner.  It ends early if the learner is slow, and mining is possible."""
+    counted = get_seconds_spent()
+
+    def is_late() -> bool:
+        nonlocal counted
+        run.shared.note_waste(LEARNER, get_seconds_spent() - counted)
+        counted = get_seconds_spent()
+        return run.problem.model is not None and run.shared.learns_slowly
+
+    yield from take_turn(run, LEARNER, first=True, is_late=is_late)
+    run.learner_was_late = is_late()
+
+
 def take_turn(
     run: InferenceRun, name: str, first: bool = False, is_late: Callable[[], bool] = lambda: False
-) -> Inference | None:
-    """Start or resume a strategy on each variant of the problem.
+) -> Proposals[None]:
+    """Start or resume a strategy on each variant of the problem.  Raises Violated and AssumptionsMissing.
 
     first    limits it to its first rounds.
-    is_late  tells whether to return None now.  Another call resumes the search.
+    is_late  tells whether to end now.  Another call resumes the search.
     """
     strategy = STRATEGIES[name]
+    rounds = strategy.first_rounds if first else math.inf
     for variant in range(len(run.variants)):
-        key = name, variant
         if first:
             pause(Cost.FALLBACK if variant else Cost.SEARCH)
         else:
             pause(Cost.LONG_SEARCH)
         if is_late():
-            return None
+            return
         try:
-            if key not in run.syntheses and variant not in run.closed:
-                run.syntheses[key] = None
-                run.syntheses[key] = _start(run, strategy, run.variants[variant])
-                if (
-                    run.syntheses[key]
-                    and strategy.reported
-                    and (missing := list(refute_without_assumptions(run.problem)))
-                ):
-                    return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
-            if (synthesis := run.syntheses.get(key)) is None or is_late():
-                continue
-            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf, is_late)
-            if result is None:
-                continue
-            run.syntheses[key] = None
-            result = complete(run, _refine(run, synthesis, result))
+            yield from _search_variant(run, name, variant, rounds, is_late)
         except Violated as violated:
             if trace := _extend_trace(run.problem, violated.trace):
                 raise Violated(trace) from None
-            run.closed.add(variant)
-            run.syntheses[key] = None
-            continue
+            run.closed.add(variant)  # the unread variables rule the behaviour out
+            run.syntheses[name, variant] = None
         except (NotExplored, NotSearched) as error:
-            run.syntheses[key] = None
+            run.syntheses[name, variant] = None
             if not strategy.requires and strategy.reported:
                 run.refused = error
                 run.closed.add(variant)
-            continue
-        if not is_open(result):
-            return result
-        if isinstance(result, Synthesised) and not strategy.requires:  # the proof failed, not the search
-            run.closed.add(variant)
-        if strategy.reported and not (isinstance(run.best, Synthesised) and isinstance(result, Inconclusive)):
-            run.best, run.doubtful = result, synthesis.instances.doubtful
-    return None
+
+
+def _search_variant(
+    run: InferenceRun, name: str, variant: int, rounds: float, is_late: Callable[[], bool]
+) -> Proposals[None]:
+    strategy, key = STRATEGIES[name], (name, variant)
+    if key not in run.syntheses and variant not in run.closed:
+        run.syntheses[key] = _start(run, strategy, run.variants[variant])
+        if run.syntheses[key] and strategy.reported:
+            _require_assumptions(run.problem)
+    if (synthesis := run.syntheses.get(key)) is None or is_late():
+        return
+    if (failure := (yield from propose_learned(run, synthesis, rounds, is_late))) is None:
+        return  # a later turn resumes it
+
+    run.syntheses[key] = None
+    failure = yield from _refine(run, synthesis, failure)
+    result = yield from propose_search(run, failure)
+    has_invariant = isinstance(result, Synthesised)
+    if has_invariant and not strategy.requires:  # the proof failed, not the search
+        run.closed.add(variant)
+    if strategy.reported and (has_invariant or not isinstance(run.best, Synthesised)):
+        run.best, run.doubtful = result, synthesis.instances.doubtful
+
+
+def _require_assumptions(problem: Problem) -> None:
+    if missing := list(refute_without_assumptions(problem)):
+        formulas, traces = zip(*missing, strict=True)
+        raise AssumptionsMissing(Falsified(traces[0], formulas))
 
 
 def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> Synthesis | None:
@@ -141,11 +168,10 @@ def _extend_trace(problem: Problem, trace: Trace) -> Trace | None:
     ).trace
 
 
-def _refine(
-    run: InferenceRun, synthesis: Synthesis, result: Synthesised | Inconclusive
-) -> Synthesised | Inconclusive:
+def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Proposals[Failure]:
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
+        result = failure.result
         if not isinstance(result, Synthesised) or not (refuted := list_refuted_steps(result)):
             break
         problem = synthesis.problem
@@ -155,8 +181,8 @@ def _refine(
         elif not any(map(synthesis.add_instance, refuted)):
             break
         run.on_stage("a step of the proof fails with other values: the search continues")
-        result = search_and_prove(run, synthesis) or result
-    return result
+        failure = (yield from propose_learned(run, synthesis)) or failure
+    return failure
 
 
 def list_refuted_steps(result: Synthesised) -> list[Counterexample]:
@@ -166,92 +192,106 @@ def list_refuted_steps(result: Synthesised) -> list[Counterexample]:
     return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
-def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesised | Inconclusive:
-    """Let the search of ``verify prove`` fill in a few unknown steps."""
+def propose_search(run: InferenceRun, failure: Failure) -> Proposals[Synthesised | Inconclusive]:
+    """Ask for the search of ``verify prove`` if only a few steps are unknown.  Returns what to report."""
+    result = failure.result
     run.partial = lambda: result
-    if not isinstance(result, Synthesised) or not is_open(result) or result.checked.text in run.completed:
+    if failure.feedback is None or not isinstance(result, Synthesised):
         return result
-    proof = result.checked.proof
-    if not result.checked.is_nearly_proved or not proof.graph.failures:
+    checked = result.checked
+    if checked.text in run.completed or not checked.is_nearly_proved or not checked.proof.graph.failures:
         return result
-    run.completed.add(result.checked.text)
+    run.completed.add(checked.text)
     pause(Cost.LONG_SEARCH)
     run.on_stage("searching for proofs of the open steps")
-    if not all(proof.prover.search_cell(proof, key) for key in proof.graph.list_open_cells()):
-        return result
-    return replace(result, checked=check_proof(proof).checked)
+    searched = yield replace(failure.feedback.again, aim=Aim.SEARCH)
+    return replace(result, checked=searched.result.checked) if searched.result else result
 
 
-def search_and_prove(
+def propose_learned(
     run: InferenceRun,
     synthesis: Synthesis,
     rounds: float = math.inf,
     is_late: Callable[[], bool] = lambda: False,
-) -> Synthesised | Inconclusive | None:
-    """Run the loop, and prove its invariant for the whole system. Returns None if the loop pauses."""
-    problem, strategy, state = (
-        replace(synthesis.problem, system=run.problem.system),
-        synthesis.strategy,
-        synthesis.state,
-    )
-    samples = [o.sample for o in synthesis.oracles]
-    families = guess_family_operator_facts(samples, problem.typing.types)
-    families |= guess_family_facts(samples) if strategy.quorum_facts else {}
+) -> Proposals[Failure | None]:
+    """Learn an invariant, and propose it for the whole system.  Returns the failure, if it matters."""
+    strategy = synthesis.strategy
+    samples = [oracle.sample for oracle in synthesis.oracles]
+    families = guess_family_operator_facts(samples, synthesis.problem.typing.types)
+    if strategy.quorum_facts:
+        families |= guess_family_facts(samples)
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
     # If instances have many states, the tests in further ones take longer than the prover's other passes.
     depth = Depth.PATIENT if all(sample.complete for sample in samples) else Depth.THOROUGH
 
-    def has_lost_type() -> bool:
-        """Whether a type needs lemmas that only a later strategy can find."""
-        return not strategy.reported and problem.typing.open and len(state.types) < len(problem.typing.types)
+    run.partial = lambda: _describe_open_search(run, synthesis)
+    found = yield from _learn_in_turns(run, synthesis, rounds, is_late, None if by_action else depth)
+    if found is Stop.PAUSED or (isinstance(found, Stop) and not strategy.reported):
+        return None
+    if isinstance(found, Stop):
+        spent = synthesis.budget if found is Stop.BUDGET_SPENT else 0
+        return Failure(replace(_describe_open_search(run, synthesis), spent=spent))
+    if _has_lost_type(synthesis):
+        return None
+    if by_action:
+        found = replace(split_by_action(synthesis.oracles, found), families=families)
+    return (yield from _propose_invariant(run, synthesis, found))
 
-    def is_proved(graph: LemmaProposal) -> bool:
-        return has_lost_type() or not _attempt(run, synthesis, graph, depth).graph.list_open_cells()
+
+def _learn_in_turns(
+    run: InferenceRun, synthesis: Synthesis, rounds: float, is_late: Callable[[], bool], depth: Depth | None
+) -> Proposals[LemmaProposal | Stop]:
+    """Learn until an invariant is proved or passes the tests, with pauses for the other goals.
+
+    depth  for a trial that saves the tests if it succeeds; None for no trial.
+    """
 
     def report() -> None:
-        run.on_status(
-            f"looking for lemmas: {len(state.lemmas)} so far, {get_share_left():.0%} of the budget left"
-        )
+        count = len(synthesis.state.lemmas)
+        run.on_status(f"looking for lemmas: {count} so far, {get_share_left():.0%} of the budget left")
 
-    def make_inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
-        proof = _propose(run, synthesis, LemmaProposal(tuple(lemmas), {}))
-        names = {lemma: conjunct.name for lemma, conjunct in proof.lemmas.items()}
-        step = open_step(synthesis.last, names, problem.goal) if synthesis.last else None
-        return Inconclusive(tuple(proof.lemmas.values()), step, spent=spent, proof=proof)
-
-    run.partial = lambda: make_inconclusive(state.lemmas)
-    pauses = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))  # for the other goals
-    limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
-    graph: LemmaProposal | Stop = Stop.PAUSED
-    for turn, (limit, share) in enumerate(limits):
-        if sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
+    ends = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))
+    turns = [*((end, 0.0) for end in ends if end < rounds), (rounds, synthesis.strategy.first_share)]
+    for turn, (end, share) in enumerate(turns):
+        if sum(oracle.size for oracle in synthesis.oracles) > _LARGE_CIRCUIT:
             pause(Cost.LONG_SEARCH)
         elif turn:
             pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
-        graph = synthesis.run(limit, (lambda _: False) if by_action else is_proved, report, share, is_late)
-        if graph is not Stop.PAUSED or is_late():
-            break
-    if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
-        return None
-    if isinstance(graph, Stop):
-        return make_inconclusive(state.lemmas, synthesis.budget if graph is Stop.BUDGET_SPENT else 0)
-    if has_lost_type():
-        return None
-    if by_action:
-        graph = replace(split_by_action(synthesis.oracles, graph), families=families)
-    return _prove(run, synthesis, graph)
+        while isinstance(found := synthesis.find_candidate(end, report, share, is_late), LemmaProposal):
+            if depth and (
+                _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, depth)).holds
+            ):
+                return found
+            if synthesis.passes_tests(found):
+                return found
+        if found is not Stop.PAUSED or is_late():
+            return found
+    return Stop.PAUSED
 
 
-def _propose(
-    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, typing: Typing | None = None
-) -> InvariantProof:
-    """Begin the proof for the whole system."""
-    typing = typing or _choose_types(run, synthesis, graph)
+def _has_lost_type(synthesis: Synthesis) -> bool:
+    """Whether a type needs lemmas that only a later strategy can find."""
+    typing = synthesis.problem.typing
+    return not synthesis.strategy.reported and typing.open and len(synthesis.state.types) < len(typing.types)
+
+
+def _describe_open_search(run: InferenceRun, synthesis: Synthesis) -> Inconclusive:
+    """The lemmas so far, under the names that a proof would give them, and the last counterexample."""
+    lemmas = LemmaProposal(tuple(synthesis.state.lemmas), {})
+    trial = _make_trial(run, synthesis, lemmas)
+    proof = run.shared.proved.propose(trial.problem, lemmas, restate=trial.restate)
+    names = {lemma: conjunct.name for lemma, conjunct in proof.lemmas.items()}
+    step = open_step(synthesis.last, names, trial.problem.goal) if synthesis.last else None
+    return Inconclusive(tuple(proof.lemmas.values()), step, proof=proof)
+
+
+def _make_trial(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Proposal:
+    """The learner's lemmas as a proposal for the whole system."""
+    typing = _choose_types(run, synthesis, graph)
     problem = replace(synthesis.problem, system=run.problem.system, typing=typing)
-    return run.shared.proved.propose(
-        problem, graph, restate=lambda f: make_readable(f, partial(_holds, synthesis))
-    )
+    holds = partial(_holds, synthesis)
+    return Proposal(problem, graph, Depth.PATIENT, Aim.TRIAL, restate=lambda f: make_readable(f, holds))
 
 
 def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Typing:
@@ -274,56 +314,47 @@ def _holds(synthesis: Synthesis, predicate: Term) -> bool:
     return all(o.sample.holds_always(predicate) for o in synthesis.oracles)
 
 
-def _attempt(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth) -> InvariantProof:
-    """Prove cells until one fails; again with only the needed types, if the others fail."""
-    proof = _propose(run, synthesis, graph)
-    proof.find_failure(Depth.PATIENT)
-    if proof.loses_types and (needed := keep_needed_types(proof)):
-        smaller = _propose(run, synthesis, graph, needed)
-        smaller.find_failure(Depth.PATIENT)
-        if not smaller.loses_types:
-            proof = smaller
-    proof.find_failure(depth)
-    return proof
+def _try_cells(
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth
+) -> Proposals[Feedback]:
+    """Have the cells proved until one fails; again with only the needed types, if the others fail."""
+    feedback = yield _make_trial(run, synthesis, graph)
+    if feedback.proof.loses_types and (needed := keep_needed_types(feedback.proof)):
+        smaller = yield replace_types(feedback.proposal, needed)
+        if not smaller.proof.loses_types:
+            feedback = smaller
+    return feedback if feedback.holds else (yield replace(feedback.again, depth=depth))
 
 
-def _prove(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Synthesised | None:
-    """Prove an invariant that has passed the tests in other instances.  None means that mining goes first."""
+def _propose_invariant(
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal
+) -> Proposals[Failure | None]:
+    """Propose an invariant that has passed the tests.  None means that mining goes first."""
     strategy = synthesis.strategy
     # A failure with the full budget takes longer than mining.  But mining finds no lemmas about quorums.
     may_wait = run.awaits_mining and (not graph.lemmas or (strategy.reported and not strategy.quorum_facts))
     if graph.by_action and may_wait:
         return None
-    proof = (
-        _propose(run, synthesis, graph) if graph.by_action else _attempt(run, synthesis, graph, Depth.PATIENT)
-    )
+    if graph.by_action:
+        feedback = yield replace(_make_trial(run, synthesis, graph), aim=Aim.ENTRY)
+    else:
+        feedback = yield from _try_cells(run, synthesis, graph, Depth.PATIENT)
+    proof = feedback.proof
     run.partial = lambda: Inconclusive(tuple(proof.lemmas.values()), None, proof=proof)
-    why = tuple(find_reasons(synthesis.oracles, graph, proof.problem.goal))
+    reasons = tuple(find_reasons(synthesis.oracles, graph, proof.problem.goal))
     run.on_stage("proving it for constants of every size")
     note_progress()
     if proof.graph.list_open_cells():
         if may_wait:
             return None
         pause(Cost.FULL_PROOF)
-        proof.prover.prove_cells(proof, Depth.FULL, exhaustive=True)
+        feedback = yield replace(feedback.again, depth=Depth.FULL, aim=Aim.TRIAL, exhaustive=True)
     if any(key.conjunct == proof.types.name for key in proof.graph.failures):
-        proof = _weaken_types(run, synthesis, graph, proof)
-    result = check_proof(proof)
-    if not result.checked.unproved:
-        return replace(result, reasons=why)
-    largest = synthesis.instances.measure_extent([o.sample for o in synthesis.oracles])
-    return replace(result, reasons=why, inductive=synthesis.is_inductive(graph), largest=largest)
+        variants = yield from propose_weaker_types(feedback)
+        feedback = min((feedback, *variants), key=lambda answer: len(answer.proof.graph.failures))
 
-
-def _weaken_types(
-    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, proof: InvariantProof
-) -> InvariantProof:
-    """Of the proof and its variants with weaker types, the one with the fewest open cells."""
-    best = proof
-    for typing in propose_weaker_types(run.shared.proved, proof):
-        variant = _propose(run, synthesis, graph, typing)
-        if variant.prover.prove_cells(variant, Depth.FULL, exhaustive=True) is None:
-            return variant
-        if len(variant.graph.failures) < len(best.graph.failures):
-            best = variant
-    return best
+    feedback = yield replace(feedback.again, aim=Aim.REPORT, reasons=reasons)
+    assert feedback.result is not None
+    largest = synthesis.instances.measure_extent([oracle.sample for oracle in synthesis.oracles])
+    result = replace(feedback.result, inductive=synthesis.is_inductive(graph), largest=largest)
+    return Failure(result, feedback)

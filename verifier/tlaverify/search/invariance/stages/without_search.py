@@ -1,4 +1,4 @@
-"""The stages that learn no clauses: the property alone, each state, and the module's own predicates."""
+"""The sources that learn no clauses: the property alone, each state, and the module's own predicates."""
 
 from __future__ import annotations
 
@@ -8,13 +8,11 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import disjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.effort import Effort
 from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, CellProof, join_steps
+from tlaverify.search.graph.cells import INIT, CellKey
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import has_cti
@@ -24,82 +22,99 @@ from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import widen_types
 from tlaverify.search.infer.problem.types import Typing, extract_typing
+from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.few_states import enumerate_states
-from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open, try_proof
-from tlaverify.search.invariance.proof import GraphView, InvariantProof
-from tlaverify.search.invariance.stages.sources import prove_with_predicates
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
+from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
 from tlaverify.search.invariance.weaker_types import propose_weaker_types
 
-_STATES_EFFORT: Final = Effort("", 0.9)
-"""The steps of an enumeration are true, so they get nearly all.  Only 1 would search for counterexamples."""
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
-def try_without_lemmas(run: InferenceRun) -> Synthesised | None:
-    """Prove the property with its types alone, which suffices for a third of all properties."""
+def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
+    """The property with its types alone, which suffices for a third of all properties."""
     shared = run.shared
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
     if run.has_costly_goal:
-        return None
-    types = problem.typing.formula
-    # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
-    doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
-    if (doubted and _has_cti(run, None)) or (types in shared.open_types and not shared.proved.find(types)):
-        return None
-    proof = shared.proved.propose(problem)
-    found = try_proof(proof, Depth.GLANCE)
+        return
+    # Once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails.
+    is_doubted = bool(shared.open_types or shared.proved.lemmas) and run.get_small_space().has_circuit
+    if (is_doubted and _has_cti(run, None)) or run.has_open_types:
+        return
+    proof = (yield Proposal(problem, depth=Depth.GLANCE)).proof
     if proof.loses_types or CellKey(proof.types.name, INIT) in proof.graph.failures:
-        shared.open_types.add(types)
-    return found
+        shared.open_types.add(problem.typing.formula)
 
 
-def try_fewer_types(run: InferenceRun) -> Synthesised | None:
-    """Prove the property without the types that are not inductive, and prepare the types for the learner."""
+def propose_fewer_types(run: InferenceRun) -> Proposals[None]:
+    """The property without the types that are not inductive.  This also prepares the learner's types."""
     problem, shared = run.problem, run.shared
-    types = problem.typing.formula
-    is_open_type = types in shared.open_types and not shared.proved.find(types)
-    if is_open_type and (own := _try_own_types(run)) is not None:
-        return own
+    if run.has_open_types:
+        yield from _propose_own_types(run)
     pause(Cost.WRITTEN)
     escaping = []
     if shared.typing is not None:  # a related goal may have proved it in the meantime
         run.problem = replace(problem, typing=shared.typing)
-    elif types in shared.open_types:
+    elif problem.typing.formula in shared.open_types:
         escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
         run.problem = replace(problem, typing=replace(problem.typing, open=True))
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
     at_once = len(problem.related) < 2
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        return _try_weaker_types(run, problem.typing)
+        yield from _propose_with_more_effort(run, problem.typing)
+        return
     wider = widen_types(run.problem)
     if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
         run.problem, run.widened = wider, True
-    return None
 
 
-def try_as_consequence(run: InferenceRun) -> Synthesised | None:
-    """Prove that the proved conjuncts imply the goal.  This needs no action, so it is the cheapest proof."""
+def _propose_own_types(run: InferenceRun) -> Proposals[None]:
+    """The goal with the types of its variables and their sources, of its variables, or with none."""
+    problem, failed = run.problem, run.shared.open_types
+    if _has_cti(run, None):
+        return
+    own = variables_in(problem.stated, problem.system.definitions)
+    for variables in (get_dependencies(problem.system).reach(own), own, ()):
+        typing = problem.typing.restrict(variables)
+        if typing.types == problem.typing.types or typing.formula in failed:
+            continue
+        feedback = yield Proposal(replace(problem, typing=typing), depth=Depth.GLANCE)
+        if not feedback.proof.loses_types:  # it would fail with fewer types, too
+            return
+        failed.add(typing.formula)
+
+
+def _propose_with_more_effort(run: InferenceRun, given: Typing) -> Proposals[None]:
+    """The property without lemmas once more, and then with weaker types."""
+    pause(Cost.PROOF)
+    feedback = yield Proposal(replace(run.problem, typing=run.shared.typing or given), depth=Depth.THOROUGH)
+    if feedback.proof.loses_types:
+        pause(Cost.FALLBACK)
+        yield from propose_weaker_types(feedback)
+
+
+def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:
+    """What other goals have proved may imply this one.  That needs no action, so it is the cheapest proof."""
     if run.problem.steps:
-        return None
-    proof = _derive_from_parts(run) or _derive_from_related(run)
-    found = try_proof(proof, Depth.BRIEF) if proof else None
-    return found and replace(found, lemmas={})  # the other goals have reported them
+        return
+    implication = (yield from _derive_from_parts(run)) or (yield from _derive_from_related(run))
+    if implication is not None:
+        yield replace(implication.again, depth=Depth.BRIEF, aim=Aim.PROOF, is_reported=True)
 
 
-def _derive_from_parts(run: InferenceRun) -> InvariantProof | None:
+def _derive_from_parts(run: InferenceRun) -> Proposals[Feedback | None]:
     """For a goal whose conjuncts were lemmas in the proofs of related goals."""
     problem, model = run.problem, run.shared.proved
     if whole := model.find(problem.searched):
-        return _derive(run, [whole.name])
+        return (yield from _derive(run, [whole.name]))
     parts = [model.find(part) for part in all_conjuncts(problem.searched, problem.system.definitions)]
     if not parts or None in parts:
         return None
-    return _derive(run, [part.name for part in parts if part])
+    return (yield from _derive(run, [part.name for part in parts if part]))
 
 
-def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
+def _derive_from_related(run: InferenceRun) -> Proposals[Feedback | None]:
     """Use the conjuncts about the goal's variables, and only one of them if that suffices."""
     definitions = run.problem.system.definitions
     own = set(variables_in(run.problem.searched, definitions))
@@ -113,48 +128,21 @@ def _derive_from_related(run: InferenceRun) -> InvariantProof | None:
     run.implied_by = len(read)
     if run.has_costly_goal:
         return None
-    if (from_all := _derive(run, list(read))) is None:
+    if (from_all := (yield from _derive(run, list(read)))) is None:
         return None
-    from_one = (_derive(run, [name]) for name in read if read[name] == own)
-    return next(filter(None, from_one), from_all)
+    for name in read:
+        if read[name] == own and (from_one := (yield from _derive(run, [name]))):
+            return from_one
+    return from_all
 
 
-def _derive(run: InferenceRun, names: Sequence[str]) -> InvariantProof | None:
+def _derive(run: InferenceRun, names: Sequence[str]) -> Proposals[Feedback | None]:
+    """Returns None unless these proved rows imply the goal."""
     model = run.shared.proved
     formulas = [model.rows[name].formula for name in names]
-    return model.propose_consequence(model.use_proved_types(run.problem, names), formulas, Depth.GLANCE)
-
-
-def _try_own_types(run: InferenceRun) -> Synthesised | None:
-    """Prove the goal with the types of its variables and their sources, of its variables, or with none."""
-    problem, failed = run.problem, run.shared.open_types
-    if _has_cti(run, None):
-        return None
-    own = variables_in(problem.stated, problem.system.definitions)
-    for variables in (get_dependencies(problem.system).reach(own), own, ()):
-        typing = problem.typing.restrict(variables)
-        if typing.types != problem.typing.types and typing.formula not in failed:
-            proof = run.shared.proved.propose(replace(problem, typing=typing))
-            if found := try_proof(proof, Depth.GLANCE):
-                return found
-            if not proof.loses_types:  # it would fail with fewer types, too
-                return None
-            failed.add(typing.formula)
-    return None
-
-
-def _try_weaker_types(run: InferenceRun, given: Typing) -> Synthesised | None:
-    """Prove the property without lemmas, but with more effort or weaker types."""
-    pause(Cost.PROOF)
-    problem, model = replace(run.problem, typing=run.shared.typing or given), run.shared.proved
-    proof = model.propose(problem)
-    if (found := try_proof(proof, Depth.THOROUGH)) or not proof.loses_types:
-        return found
-    pause(Cost.FALLBACK)
-    for typing in propose_weaker_types(model, proof):
-        if found := try_proof(model.propose(replace(problem, typing=typing)), Depth.THOROUGH):
-            return found
-    return None
+    problem = model.use_proved_types(run.problem, names)
+    feedback = yield Proposal(problem, formulas, Depth.GLANCE, Aim.IMPLICATION)
+    return feedback if feedback.holds else None
 
 
 def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
@@ -167,49 +155,30 @@ def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
     return None
 
 
-def try_enumeration(run: InferenceRun) -> Synthesised | None:
-    """If there are few reachable states, prove that their disjunction is inductive."""
+def propose_all_states(run: InferenceRun) -> Proposals[None]:
+    """If there are few reachable states, their disjunction is inductive."""
     run.on_status("looking at each state")
     problem = run.small or run.problem
-    if not (states := enumerate_states(problem)):
-        return None
-    pause(Cost.PROOF)
-    model = GraphView(problem, run.checker)  # this proof neither uses nor yields lemmas
-    every = model.whole.name_formula(disjunction([*states]), "States")
-    proof = model.propose(replace(problem, typing=Typing({}, every.formula), plain=None), implied=True)
-    plan = CellPlan((every.name,), assumptions=frozenset(problem.from_model), expanded=True)
-    scope, steps = proof.scope, []
-    by_next = scope.cite(plan, (), scope.list_definitions([problem.system.next]), is_action=True)
-    for number, (state, successors) in enumerate(states.items(), 1):
-        case = CellProof(
-            scope.print_operand(successors),
-            (scope.print_operand(state),),
-            proof.outline.system.next,
-            proof=by_next,
-        )
-        steps.append(case.as_step(str(number)))
-    draft = join_steps(steps, [every.name], level=2)
-    proof.graph.plans[CellKey(every.name, NEXT)] = replace(plan, draft=draft, effort=_STATES_EFFORT)
-    found = try_proof(proof, Depth.FULL)
-    return found and replace(found, states=len(states))
+    if successors := enumerate_states(problem):
+        pause(Cost.PROOF)
+        yield Proposal(problem, depth=Depth.FULL, successors=successors)
 
 
-def try_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
-    """Select an invariant among the module's predicates."""
+def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
+    """Those of the module's predicates that seem to form an inductive invariant."""
     pause(Cost.WRITTEN)
     run.on_status("trying the module's own predicates")
     problem, space = run.problem, run.get_small_space()
     if not (predicates := list_true_definitions(space.get_instances(problem))):
-        return None
+        return
     own = next(filter(None, (extract_typing(problem.system, p, "") for p in predicates)), None)
     typed = 0 if own is None or own.formula in predicates else len(own.types)
     if own is not None and not problem.typing.name and 0 < typed < len(problem.system.variables):
         # The predicates state the other types in other words, so there is no circuit.
         pause(Cost.FALLBACK)
-        return prove_with_predicates(run, replace(problem, typing=own), predicates, Depth.THOROUGH)
-    if problem.typing.missing is None:
+        yield from select_predicates(replace(problem, typing=own), predicates, Depth.THOROUGH)
+    elif problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
             synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
-            result = search_and_prove(run, synthesis)
-            return None if result is None or is_open(result := complete(run, result)) else result
-    return None
+            if failure := (yield from propose_learned(run, synthesis)):
+                yield from propose_search(run, failure)

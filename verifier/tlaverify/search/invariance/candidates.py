@@ -1,0 +1,75 @@
+"""Let the prover select inductive conjuncts: propose all, replace what it rejects, and propose again.
+
+Source: Flanagan and Leino, "Houdini, an annotation assistant for ESC/Java" (2001).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from typing import Final, Protocol
+
+from tlaverify.kernel.term import Term
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+
+
+class Candidates(Protocol):
+    """Formulas that change with each failure of the prover."""
+
+    def choose(self) -> Sequence[Term] | None:
+        """The formulas to propose next; None to give up."""
+
+    def revise(self, feedback: Feedback) -> bool:
+        """Learn from a failure.  Returns False to give up."""
+
+
+def select_inductive(
+    candidates: Candidates, propose: Callable[[Sequence[Term]], Proposals[Feedback]]
+) -> Proposals[None]:
+    """Propose the candidates until the prover accepts them, or until they give up."""
+    while (formulas := candidates.choose()) is not None:
+        feedback = yield from propose(formulas)
+        if feedback.holds or not candidates.revise(feedback):
+            return
+
+
+class Chains:
+    """Candidates in chains of ever weaker formulas.  A rejected one gives way to the next, if any."""
+
+    def __init__(self, chains: Iterable[Sequence[Term]]) -> None:
+        self._chains: Final = list(chains)
+        self._rejected: Final[set[Term]] = set()
+
+    def choose(self) -> Sequence[Term] | None:
+        remaining = (
+            [formula for formula in chain if formula not in self._rejected] for chain in self._chains
+        )
+        return [chain[0] for chain in remaining if chain] or None
+
+    def revise(self, feedback: Feedback) -> bool:
+        self._rejected.update(feedback.rejected)
+        return bool(feedback.rejected)  # otherwise the goal has failed, and fewer premises would not help it
+
+
+def select_predicates(problem: Problem, predicates: Iterable[Term], depth: Depth) -> Proposals[None]:
+    """Propose these state predicates as lemmas, and leave out those that fail."""
+    candidates = Chains([predicate] for predicate in dict.fromkeys(predicates))
+    yield from select_inductive(candidates, lambda kept: propose_lemmas(problem, kept, depth, may_imply=True))
+
+
+def propose_lemmas(
+    problem: Problem, lemmas: Sequence[Term], depth: Depth, *, may_imply: bool
+) -> Proposals[Feedback]:
+    """``may_imply``: whether to ask first if the lemmas imply the goal, which saves its induction."""
+    if may_imply:
+        implication = yield Proposal(problem, lemmas, Depth.BRIEF, Aim.IMPLICATION)
+        if implication.holds:
+            return (yield replace(implication.again, depth=depth, aim=Aim.PROOF, locate=True))
+    return (yield Proposal(problem, lemmas, depth, locate=True))
+
+
+def propose_types(problem: Problem, facts: Sequence[Term]) -> Proposals[Feedback]:
+    """Ask whether the facts are a type invariant that needs no lemma."""
+    return (yield Proposal(problem, facts, Depth.BRIEF, Aim.TYPES, locate=True))

@@ -1,0 +1,138 @@
+"""The one loop that enters proposals in the graph, proves their cells, and decides (ADR 086)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from dataclasses import replace
+from typing import TypeVar
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term, conjunction
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.builder import CellBuilder
+from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan
+from tlaverify.search.graph.graph import ProofGraph, Role
+from tlaverify.search.graph.prover import CellProver
+from tlaverify.search.infer.cti.refusal import NotSearched
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import build_typing
+from tlaverify.search.invariance.checked import check_module
+from tlaverify.search.invariance.few_states import plan_proof_by_states
+from tlaverify.search.invariance.outcome import Synthesised, is_open
+from tlaverify.search.invariance.proof import GraphView, InvariantProof
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+
+T = TypeVar("T")
+
+
+def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised | None:
+    """Answer the source's proposals until one proves its goal.  Returns None if the source ends before."""
+    with closing(source):  # a source may wait inside a ``with``
+        proposal = next(source, None)
+        while proposal is not None:
+            try:
+                feedback = _answer(model, proposal)
+            except (NotExplored, NotSearched) as error:  # the source may have another way
+                proposal = _resume(source.throw, error)
+                continue
+            if feedback.result is not None and not is_open(feedback.result):
+                return feedback.result
+            proposal = _resume(source.send, feedback)
+    return None
+
+
+def _resume(tell: Callable[[T], Proposal], news: T) -> Proposal | None:
+    """The source's next proposal; None if it has ended."""
+    try:
+        return tell(news)
+    except StopIteration:
+        return None
+
+
+def _answer(model: GraphView, proposal: Proposal) -> Feedback:
+    proof = proposal.continues or _enter(model, proposal)
+    if failed := _prove_cells(proof, proposal):
+        return Feedback(proposal, proof, failed, _list_rejected(model, proof, proposal, failed))
+    if proposal.aim not in (Aim.PROOF, Aim.REPORT, Aim.SEARCH):
+        return Feedback(proposal, proof, None)
+    checked = check_module(proof, proof.write_module(), proof.prover.trials)
+    lemmas = {} if proposal.is_reported else proof.lemmas
+    result = Synthesised(checked, lemmas, proposal.reasons, states=len(proposal.successors))
+    return Feedback(proposal, proof, None, result=result)
+
+
+def _enter(model: GraphView, proposal: Proposal) -> InvariantProof:
+    """Add the rows of the proposal to an extract of the model's graph, and plan their cells."""
+    problem, lemmas = proposal.problem, proposal.lemmas
+    if proposal.successors:
+        return plan_proof_by_states(problem, proposal.successors, model.prover.trials)
+    if isinstance(lemmas, LemmaProposal):
+        return model.propose(problem, lemmas, restate=proposal.restate)
+    if proposal.aim is Aim.TYPES:
+        return model.propose(_make_types_the_goal(problem, lemmas))
+    return model.propose_predicates(problem, lemmas, implied=proposal.aim is Aim.IMPLICATION)
+
+
+def _make_types_the_goal(problem: Problem, facts: Sequence[Term]) -> Problem:
+    typing = build_typing(problem.system, conjunction(facts))  # the facts about operators need the types
+    related = problem.related or (problem.goal,)  # they determine the large helpers
+    return replace(problem, goal=typing.formula, typing=typing, plain=None, steps=(), related=related)
+
+
+def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
+    """Prove the open cells that the aim concerns.  Returns one that fails."""
+    keys = proof.graph.list_open_cells()
+    match proposal.aim:
+        case Aim.ENTRY | Aim.REPORT:
+            return None
+        case Aim.SEARCH:
+            return next((key for key in keys if not proof.prover.search_cell(proof, key)), None)
+        case Aim.TRIAL_WITHOUT_TYPES:
+            keys = [key for key in keys if key.conjunct != proof.types.name]
+        case Aim.IMPLICATION:
+            keys = [key for key in keys if key == CellKey(proof.target.name, NEXT)]
+            if keys and proof.target == proof.types:  # each lemma assumes the types, so none can imply them
+                return keys[0]
+    return proof.prover.prove_cells(
+        proof, proposal.depth, keys, exhaustive=proposal.exhaustive, locate=proposal.locate
+    )
+
+
+def _list_rejected(
+    model: GraphView, proof: InvariantProof, proposal: Proposal, failed: CellKey
+) -> Sequence[Term]:
+    lemmas = proposal.lemmas
+    if isinstance(lemmas, LemmaProposal):  # a learner needs counterexamples instead
+        return ()
+    if proposal.aim is Aim.TYPES:
+        return _find_unpreserved(model, proof.problem, lemmas, failed.column)
+    rows = zip(dict.fromkeys(lemmas), proof.lemmas.values(), strict=True)
+    return [lemma for lemma, conjunct in rows if conjunct.name == failed.conjunct]
+
+
+def _find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term], column: int) -> list[Term]:
+    """The types are one row, which has failed in this column.  Find the facts in it that are to blame."""
+    system = problem.system
+    graph, types = ProofGraph(system), model.whole.name_formula(problem.typing.formula, "Types")
+    parts = {fact: model.whole.name_formula(fact, "Types") for fact in facts}
+    for conjunct in (types, *parts.values()):
+        graph.propose(conjunct, Role.TYPES)
+    builder = CellBuilder(problem, graph, model.prover.trials.path.stem, model.prover.operators)
+    premises = () if column == INIT else (types.name,)
+    plan = CellPlan(premises, assumptions=frozenset(problem.from_model))
+
+    likely = list(facts)
+    if column > INIT:  # an action seldom breaks a fact about variables that it leaves alone
+        assigned = get_dependencies(system).assigned[system.actions[column - 1].closed]
+        likely = [fact for fact in facts if assigned & {*variables_in(fact, system.definitions)}] or likely
+    prover = CellProver(model.prover.trials)  # no proof should reuse these plans, which cite all assumptions
+    for suspects in (likely, facts):
+        keys = {fact: CellKey(parts[fact].name, column) for fact in suspects}
+        graph.plans.update(dict.fromkeys(keys.values(), plan))
+        if prover.prove_cells(builder, Depth.GLANCE, exhaustive=True):
+            return [fact for fact, key in keys.items() if key not in graph.proved]
+    return likely[-1:]  # each is provable alone, so the conjunction is too large

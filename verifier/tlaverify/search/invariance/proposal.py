@@ -1,0 +1,102 @@
+"""What a source of lemmas says to the prover, and what it hears back (ADR 086).
+
+A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`` unless the goal is proved::
+
+    feedback = yield Proposal(problem, lemmas, Depth.BRIEF)
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import Enum, auto
+from typing import TypeAlias, TypeVar
+
+from tlaverify.kernel.term import Term
+from tlaverify.search.graph.attempts import Depth
+from tlaverify.search.graph.cells import CellKey
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.learn.reasons import Reason
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.proof import InvariantProof
+
+
+class Aim(Enum):
+    """What the prover does with a proposal.  Only the first three can settle the goal."""
+
+    PROOF = auto()
+    """Prove the cells, and check the module if none fails."""
+    REPORT = auto()
+    """Check the module as it is, so that its open steps get counterexamples."""
+    SEARCH = auto()
+    """Let the search of ``verify prove`` try the open cells, and check the module if it proves all."""
+    ENTRY = auto()
+    """Only name the lemmas and plan their cells, so that a report can show them if the budget ends."""
+    TRIAL = auto()
+    """Only prove the cells."""
+    TRIAL_WITHOUT_TYPES = auto()
+    """Only prove the cells of the goal and the lemmas."""
+    IMPLICATION = auto()
+    """Only prove that the lemmas imply the goal, which then needs no induction of its own."""
+    TYPES = auto()
+    """Only prove that the lemmas, taken as the type invariant, are inductive without the goal."""
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """A guess that the problem's goal, its types and the lemmas are inductive.  A false one only costs time.
+
+    lemmas     distinct state predicates of which each may assume all others, or a learner's clauses.
+    depth      how hard the prover tries each cell.  The likelier the guess, the deeper.
+    exhaustive, locate  as for ``prove_cells``.
+    restate    gives a learner's new clause the form in which it is proved.
+    successors  in place of lemmas, the formula of each reachable state and that of its successors.
+    reasons    why each clause is needed, for the report.
+    is_reported  whether other goals have reported the lemmas already.
+    continues  the proof of the earlier proposal that this one repeats; see ``Feedback.again``.
+    """
+
+    problem: Problem
+    lemmas: Sequence[Term] | LemmaProposal = ()
+    depth: Depth = Depth.BRIEF
+    aim: Aim = Aim.PROOF
+    exhaustive: bool = False
+    locate: bool = False
+    restate: Callable[[Term], Term] = lambda formula: formula
+    successors: Mapping[Term, Term] = field(default_factory=dict)
+    reasons: tuple[Reason, ...] = ()
+    is_reported: bool = False
+    continues: InvariantProof | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Feedback:
+    """What the prover has found for a proposal.
+
+    proof     its rows and cells, for the source to read.
+    failed    a cell that was attempted and is not proved.
+    rejected  the proposed state predicates that are to blame for it.
+    result    the checked module, if the aim has called for one.  A source only sees one with open steps.
+    """
+
+    proposal: Proposal
+    proof: InvariantProof
+    failed: CellKey | None
+    rejected: Sequence[Term] = ()
+    result: Synthesised | None = None
+
+    @property
+    def holds(self) -> bool:
+        """Whether all that the proposal has asked for is proved."""
+        return self.failed is None and not (self.result and self.result.checked.unproved)
+
+    @property
+    def again(self) -> Proposal:
+        """The proposal, to be repeated with another depth or aim.  Its cells stay proved or split."""
+        return replace(self.proposal, continues=self.proof)
+
+
+T = TypeVar("T")
+Proposals: TypeAlias = Generator[Proposal, Feedback, T]
+"""A source, or a part of one that returns a T.  After a proof it is closed, and not resumed."""
