@@ -29,7 +29,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.load import library_modules, load_module
-from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.printing import Writer, show
 from tlaverify.language.semantics.program import Program
 from tlaverify.language.semantics.scope import Defined
 
@@ -249,6 +249,16 @@ def test_long_formulas_become_lists(load: Load) -> None:
         "   /\\ x = 1 \\/ x = 2",
         "   /\\ UNCHANGED <<aaaaaaaaaaaaaaaaaaaa, bbbbbbbbbbbbbbbbbbbb>>",
     ]
+
+
+def test_the_quantifiers_of_a_clause_share_a_line(load: Load) -> None:
+    body = "aaaaaaaaaaaaaaaaaaaa[x] = aaaaaaaaaaaaaaaaaaaa[y]"
+    program = load(f"VARIABLE aaaaaaaaaaaaaaaaaaaa\nA == \\A x \\in {{1}} : \\A y \\in {{2}} : {body}")
+    entry = program.main.scope.lookup("A")
+    assert isinstance(entry, Defined)
+    assert (
+        Writer(width=60).clause(entry.definition.body) == f"\\A x \\in {{1}} : \\A y \\in {{2}} :\n   {body}"
+    )
 
 
 def test_no_subterm_is_lost(load: Load) -> None:

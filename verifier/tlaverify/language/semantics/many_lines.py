@@ -26,7 +26,7 @@ class ManyLines(OneLine):
     def lines(self, term: Term, names: Names, indent: int) -> list[str]:
         """The lines of the term if it starts in column ``indent``.  The first line is not indented."""
         flat = self.flat(term, names)
-        if indent + len(flat) <= self._width or len(flat) <= _SHORT:
+        if self._fits(flat, indent):
             return [flat]
         if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN and self._named(term.op, names)[1:] == ():
             return self._long(term, names, indent) or [flat]
@@ -43,6 +43,35 @@ class ManyLines(OneLine):
                 *self._below(term.body, inner, indent + 3),
             ]
         return [flat]
+
+    def clause_lines(self, term: Term, names: Names, indent: int) -> list[str]:
+        """Like ``lines``, but leading universal quantifiers share a line instead of forming a staircase."""
+        heads: list[str] = []
+        while isinstance(term, Bind) and term.binder is Binder.FORALL:
+            if self._fits(self.flat(term, names), indent + 3 if heads else indent):
+                break
+            inner, shown = self.fresh([b.symbol for b in term.bounds], names)
+            head = self.quantifier(term, shown, names)
+            if heads and not self._fits(" ".join([*heads, head]), indent):
+                break
+            heads.append(head)
+            term, names = term.body, inner
+        if not heads:
+            return self.lines(term, names, indent)
+        return [" ".join(heads), *self._below(term, names, indent + 3)]
+
+    def pick_lines(self, term: Term, names: Names, indent: int) -> list[str]:
+        """The step ``PICK x \\in S : P`` for ``\\E x \\in S : P``."""
+        if not isinstance(term, Bind):  # it has a LET for symbols without a name, so the step will be refused
+            return [f"PICK {self.flat(term, names)}"]
+        inner, shown = self.fresh([b.symbol for b in term.bounds], names)
+        head = self.quantifier(term, shown, names, keyword="PICK")
+        if self._fits(self.flat(term, names), indent):
+            return [f"{head} {self.flat(term.body, inner)}"]
+        return [head, *self._below(term.body, inner, indent + 3)]
+
+    def _fits(self, line: str, indent: int) -> bool:
+        return indent + len(line) <= self._width or len(line) <= _SHORT
 
     def _long(self, term: Apply, names: Names, indent: int) -> list[str] | None:
         """A built-in operator on several lines; None if it cannot be broken."""

@@ -310,13 +310,16 @@ class OneLine:
             for group, domain in groups
         )
 
-    def quantifier(self, term: Bind, shown: Sequence[str], names: Names) -> str:
-        """``\\E x, y \\in S :``.  After variables without a set, a new quantifier begins."""
+    def quantifier(self, term: Bind, shown: Sequence[str], names: Names, keyword: str = "") -> str:
+        """``\\E x, y \\in S :``.  After variables without a set, a new quantifier begins.
+
+        keyword  takes the place of the first quantifier's symbol.
+        """
         parts = []
         for _, group in groupby(zip(term.bounds, shown, strict=True), lambda pair: pair[0].domain is None):
             bounds, own = zip(*group, strict=True)
-            parts.append(f"{term.binder.value} {self._bounds(bounds, own, names)} :")
-            names = {**names, **_kept(own)}
+            parts.append(f"{keyword or term.binder.value} {self._bounds(bounds, own, names)} :")
+            names, keyword = {**names, **_kept(own)}, ""
         return " ".join(parts)
 
     def _with_patterns(self, term: Bind, names: Names) -> str | None:

@@ -7,14 +7,14 @@ defines symbols that have no name there.  Without a place, each symbol gets the 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from tlaverify.kernel.binders import fresh, let, open_lambda
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.rewrite import subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Naming, New, Path, Sequent
-from tlaverify.kernel.term import Apply, Kind, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Kind, LetDef, Symbol, Term
 from tlaverify.language.semantics.many_lines import ManyLines
 from tlaverify.language.semantics.one_line import Names, declared, plain
 
@@ -63,14 +63,26 @@ class Writer:
 
     def formula(self, term: Term, indent: int = 0, names: Names | None = None) -> str:
         """The term as text, as for ``show``; ``names`` has the symbols that enclosing statements declare."""
-        names = names or {}
+        return self._write(self._printer.lines, term, indent, names or {})
+
+    def clause(self, term: Term) -> str:
+        """Like ``formula``, with the leading universal quantifiers on one line."""
+        return self._write(self._printer.clause_lines, term, 0, {})
+
+    def pick(self, formula: Bind, indent: int) -> str:
+        """The PICK step for the witnesses of an existential formula."""
+        return self._write(self._printer.pick_lines, formula, indent, {})
+
+    def _write(
+        self, lay_out: Callable[[Term, Names, int], list[str]], term: Term, indent: int, names: Names
+    ) -> str:
         if self._here is None:
             self._named = self._named | _names_in(term)
         else:
             term = self._define_unnamed(term, names)
         free = {s: plain(s.name) for s in sorted(term.free, key=lambda s: s.name)}
         self._instances.clear()
-        text = "\n".join(self._printer.lines(term, {**free, **self.new, **names}, indent))
+        text = "\n".join(lay_out(term, {**free, **self.new, **names}, indent))
         for module, name in sorted(self._instances.items()):
             text = f"LET {name} == INSTANCE {module} IN\n{' ' * indent}{text}"
         return text

@@ -15,7 +15,7 @@ from tlaverify.check.proofs.draft import OpenLeaf
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
-from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.printing import Writer
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.graph.cells import (
@@ -28,7 +28,6 @@ from tlaverify.search.graph.cells import (
     CellProof,
     deduplicate,
 )
-from tlaverify.search.graph.nesting import join_quantifier_lines
 from tlaverify.search.infer.clauses.simplify import NUMBERS, split_clause
 
 
@@ -259,7 +258,7 @@ class ProofGraph:
 
 def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 4) -> str:
     """The text of a formula in the system's module; by default, as the indented body of a definition."""
-    return join_quantifier_lines(show(formula, width, names=NamesAt(system.module.scope)))
+    return Writer(NamesAt(system.module.scope), width).clause(formula)
 
 
 def _count_demands(row: GraphRow) -> tuple[int, ...]:

@@ -9,16 +9,13 @@ formula only if the term ``Q \cap R`` occurs elsewhere, but the second for any t
 
 from __future__ import annotations
 
-import re
 from typing import Final
 
-from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, is_builtin, is_builtin_of
 
 _NO_TRIGGERS: Final = ("=", "~", "/\\", "\\/", "=>", "<=>")
-_QUANTIFIERS: Final = re.compile(r"( *)\\A .* :")
 
 
 def nest_quantifiers(formula: Term) -> Term:
@@ -39,14 +36,3 @@ def nest_quantifiers(formula: Term) -> Term:
     for group in filter(None, reversed(groups)):
         body = bind(Binder.FORALL, group, body)
     return body
-
-
-def join_quantifier_lines(text: str) -> str:
-    """Join the leading quantifiers of a printed formula, which would otherwise form a staircase."""
-    first, *rest = text.split("\n")
-    while rest and _QUANTIFIERS.fullmatch(first) and (second := _QUANTIFIERS.fullmatch(rest[0])):
-        joined = f"{first} {rest[0].lstrip()}"
-        if len(joined) > WIDTH - 2:
-            break
-        first, rest = joined, [line.removeprefix(second[1]) for line in rest[1:]]
-    return "\n".join([first, *rest])

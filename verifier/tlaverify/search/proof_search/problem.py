@@ -185,8 +185,7 @@ class Subgoal:
         """Build a PICK step that gives ``names`` to the witnesses of the existential ``formula``."""
         left = iter(names)
         named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
-        text = Writer(self.obligation.names).formula(named, 2)
-        return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN, keyword="PICK")
+        return DraftStep("", Writer(self.obligation.names).pick(named, 2), OPEN, keyword="PICK")
 
     def pick_name(self, name: str) -> str:
         """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""
