@@ -33,6 +33,8 @@ _MAX_ROWS: Final = 64
 
 Each value repeats all steps in the table.
 """
+_SPARE_STATES: Final = 100
+"""An evaluation gets the steps of so many more states, or one costly state would end it in a small graph."""
 _MAX_SLOW_VALUES: Final = 200
 """How often one term may need the slow evaluator, which decides formulas about infinite sets.
 
@@ -113,7 +115,7 @@ class StateGraph:
         """Evaluate a term in states, or an action in pairs of states; None where it has no value."""
         instance, free = self.instance, _list_free(term)
         arguments, out = [given[s] for s in free], list[Any]()
-        instance.allow(STEPS_PER_STATE * (len(places) + 100), _MAX_SLOW_VALUES)
+        instance.allow(STEPS_PER_STATE * (len(places) + _SPARE_STATES), _MAX_SLOW_VALUES)
         with suppress(NotExplored, OutOfSteps, RecursionError):
             function = (instance.predicate if formula else instance.function)(term, free)
             count = function.__code__.co_argcount - len(free)

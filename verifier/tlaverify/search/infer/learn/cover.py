@@ -28,6 +28,8 @@ Comparing all would cost more than the better choice saves.
 """
 _MAX_NODES: Final = 40_000
 """The largest number of nodes in one search tree.  Without a solution, the tree is exponential."""
+_MAX_COVERS: Final = 300
+"""Each set becomes a clause that is built and ranked, and the learner tests only the first few."""
 
 
 class NoMoreCovers(Exception):
@@ -40,7 +42,7 @@ def covers(
     allowed: int,
     most: int,
     elements: int,
-    limit: int = 300,
+    limit: int = _MAX_COVERS,
     refute: Refute = lambda _: None,
 ) -> list[tuple[int, ...]]:
     """Sets of atoms whose values in ``row`` do not occur together in any state of the sample.

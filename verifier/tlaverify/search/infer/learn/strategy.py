@@ -18,7 +18,7 @@ from tlaverify.search.infer.learn.set_cover import SetCover
 from tlaverify.search.infer.learn.sorcar import Sorcar
 from tlaverify.search.infer.learn.unsat_cores import UnsatCores
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.samples.instances import Instances
+from tlaverify.search.infer.samples.instances import SEARCH_STATES, Instances
 from tlaverify.search.infer.samples.sample import Sample
 
 _LEARNERS: Final[Mapping[str, type[Learner]]] = {
@@ -50,7 +50,7 @@ class SizePlan:
     held: str
     tests: str
     ground_limits: tuple[int, int, int]
-    states: int = 4000  # each atom is evaluated in all of them
+    states: int = SEARCH_STATES
     sequences: bool = False
     wider_steps: bool = False
     deep: Sequence[tuple[int, int]] = ()

@@ -22,6 +22,12 @@ TRIES: Final = 600
 
 With fewer, the slower prover must find the rare counterexamples.
 """
+_RETRIES: Final = 5 * TRIES
+_QUICK_RETRIES: Final = 2 * TRIES
+"""After a failure of the prover, the counterexample is one that ``TRIES`` states have missed.
+
+In quick mining the other goals wait meanwhile, so it tries fewer.
+"""
 _MAX_QUICK_TRIALS: Final = 3
 """An action seldom breaks a conjunct for three reasons, so such lemmas mostly fit by chance."""
 _MAX_BOUNDS: Final = 8
@@ -156,21 +162,25 @@ class FactSelection:
             if get_seconds_spent() > deadline or self._is_guessing:
                 self.is_late = True
                 return False
-            if (
-                self._rounds > _MAX_ROUNDS
-                or len({*self.lemmas} - self.spare - {*self.proved}) > _MAX_LEMMAS
-                or self._dropped > _MAX_DROPPED
-            ):
+            if self._is_exhausted():
                 return False
             target = failure[0]
-            is_hopeless = target in self.spare or (
-                target not in (self._goal, *self._known, *self._mine.written)
-                and len(self.support.get(target, ())) >= _MAX_SUPPORT
-            )
-            if (is_hopeless or not self._exclude(*failure)) and not self.drop(target):
+            is_excluded = not self._is_hopeless(target) and self._exclude(*failure)
+            if not is_excluded and not self.drop(target):
                 return False
         self._prune()
         return True
+
+    def _is_exhausted(self) -> bool:
+        own_lemmas = {*self.lemmas} - self.spare - {*self.proved}
+        return self._rounds > _MAX_ROUNDS or len(own_lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED
+
+    def _is_hopeless(self, target: Term) -> bool:
+        """Whether a conjunct with a counterexample is worth no further lemma."""
+        if target in self.spare:
+            return True
+        is_mined = target not in (self._goal, *self._known, *self._mine.written)
+        return is_mined and len(self.support.get(target, ())) >= _MAX_SUPPORT
 
     def drop(self, lemma: Term) -> bool:
         """Ban a lemma.  Returns False if it is the goal, or if all steps assume it."""
@@ -206,13 +216,9 @@ class FactSelection:
 
     def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
+        tries = _QUICK_RETRIES if self._mine.is_quick else _RETRIES
         for number in splicer.list_actions_on(target) if action is None else [action]:
-            splicer.splice(
-                self._invariant,
-                splicer.find_causes(target, [number]),
-                (2 if self._mine.is_quick else 5) * TRIES,
-                repeat=repeat,
-            )
+            splicer.splice(self._invariant, splicer.find_causes(target, [number]), tries, repeat=repeat)
             states = splicer.select_satisfying(self._invariant)
             for undefined in (False, True):
                 found = splicer.find_counterexamples(target, states, number, undefined)

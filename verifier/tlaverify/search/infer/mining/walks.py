@@ -49,6 +49,8 @@ _ANSWERS: Final = 20
 
 One costly term must not stall all walks.
 """
+_EVALUATIONS_PER_VALUE: Final = 5
+"""The meter's charge for building a state or a function, which copies several values."""
 _REACH: Final = 5
 """A quantifier over Nat tries this many numbers.  Nested quantifiers multiply the cost."""
 _SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2, 3, 5)))
@@ -124,11 +126,13 @@ class Walks:
         try:
             found = self._actions[action](state)
         except OutOfSteps:
-            charge(Operation.EVALUATION, 5 * _ITERATIONS)  # such loops build a function in each round
+            charge(
+                Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS
+            )  # such loops build a function in each round
             return None
         except FAILURES:
             return None
-        charge(Operation.EVALUATION, 5 * len(found))
+        charge(Operation.EVALUATION, _EVALUATIONS_PER_VALUE * len(found))
         return found
 
     def compile_term(self, term: Term, parameters: Sequence[Symbol]) -> Callable[..., Value | None]:

@@ -35,6 +35,12 @@ _MAX_WRITTEN: Final = 1_000
 
 Circuits and samples grow quickly with each of these limits.
 """
+SEARCH_STATES: Final = 4000
+"""The states of an instance in which lemmas are sought.  Each ground atom is evaluated in all of them."""
+_TEST_ELEMENTS: Final = (4, 1)
+"""A lemma that is learned with three elements may say "at most three", or take a second one for granted."""
+_MOST_TEST_ELEMENTS: Final = 5
+"""The next size at which a majority changes.  Its states are affordable only if the other sets are small."""
 _SMALLER_STATES: Final = 300
 _LARGER_STATES: Final = 1500
 _TEST_STATES: Final = 1200
@@ -91,7 +97,7 @@ class Instances:
     doubtful   a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
     """
 
-    def __init__(self, problem: Problem, limit: int = 4000, sequences: bool = False) -> None:
+    def __init__(self, problem: Problem, limit: int = SEARCH_STATES, sequences: bool = False) -> None:
         self.problem = problem
         system = problem.system
         parts = [
@@ -348,21 +354,21 @@ class Instances:
         numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
         sizes = [replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))]
         sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
-        return Instances(self.problem)._sample_each(
-            sizes, _TEST_STATES
-        )  # ``self`` makes each sample only once
+        fresh = Instances(self.problem)  # ``self`` makes each sample only once
+        return fresh._sample_each(sizes, _TEST_STATES)
 
     def sample_others(self) -> Iterator[Sample]:
         """Lazily sample the sizes at which lemmas learned in the largest instance may be false."""
         size = self.largest
         small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
-        sizes = [size.with_set(s, n) for n in (4, 1) for s, _ in size.sets if s in self._open]
-        sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]
-        sizes += [small.with_set(s, 5) for s, _ in size.sets if s in self._open]
+        sizes = [size.with_set(s, n) for n in _TEST_ELEMENTS for s, _ in size.sets if s in self._open]
+        sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]  # nothing excludes {}
+        sizes += [small.with_set(s, _MOST_TEST_ELEMENTS) for s, _ in size.sets if s in self._open]
         closed = [(s, n) for s, n in size.sets if s not in self._open | self._first]
         sizes += [small.with_set(s, 2) for s, _ in closed]
         sizes += [size.with_set(s, n + 1) for s, n in closed]
         if self._counts:
+            # With only one more number, a step from the old largest one would end at the new bound.
             sizes.append(replace(small, numbers=size.numbers + 2))
         for other in dict.fromkeys(sizes):
             if other != size:
