@@ -171,24 +171,7 @@ def test_what_no_solver_understands_is_inductive_in_instances(
     assert "NoneLost is inductive in all instances examined (up to 3 for Chore)" in said
 
 
-def test_a_system_with_few_states_is_proved_state_by_state(
-    folder: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert run(["infer", "Door.tla", "--verbose", "--jobs", "1"]) == 0
-    assert 'also assumed, from Door_slow.cfg:\n  ASSUME Kind = "slow"\n' in capsys.readouterr().out
-    code = run(["infer", "Door.tla", "--verbose", "--jobs", "1", "--write", "Proof.tla"])
-    said = capsys.readouterr().out
-    assert code == 0, said
-    assert "Lit is proved for constants of every size, for each of its 4 states" in said
-    text = (folder / "Proof.tla").read_text(encoding="utf-8")
-    assert 'door = "open" /\\ calls = <<1, 2>>' in text
-    assert "ASSUME" not in said + text, "the minimised proof needs no assumption"
-    assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
-
-
-def test_what_choose_leaves_open_is_not_proved_state_by_state(
-    folder: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_what_choose_leaves_open_is_not_proved(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """TLC only meets x = 3, but TLA+ also allows the choice of 4."""
     text = """---- MODULE Choice ----
 EXTENDS Integers

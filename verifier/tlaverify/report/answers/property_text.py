@@ -167,7 +167,7 @@ def proved_line(name: str, attempt: ProofAttempt) -> str:
     if isinstance(outcome, Synthesised):
         if checked is None:
             return proved_sentence(name, outcome)
-        return proved_sentence(name, replace(outcome, checked=checked, states=0))
+        return proved_sentence(name, replace(outcome, checked=checked))
     count = "" if checked is None else f" ({plural(len(checked.results), 'obligation')})"
     return f"{name} is proved for constants of every size, by the strategies of verify prove{count}"
 

@@ -163,7 +163,6 @@ def proved_sentence(name: str, found: Synthesised) -> str:
     """The verdict for a complete proof."""
     lemmas = found.list_lemmas(name)
     how = f"with {plural(len(lemmas), 'lemma')}" if lemmas else "without lemmas"
-    how = f"for each of its {found.states} states" if found.states else how
     obligations = plural(
         found.written.obligations if found.written else len(found.checked.results), "obligation"
     )

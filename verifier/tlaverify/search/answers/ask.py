@@ -208,7 +208,7 @@ class InvariantSearch:
     ) -> tuple[Problem, Inference]:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
 
-        def search(problem: Problem, small: Problem | None = None) -> Inference:
+        def search(problem: Problem) -> Inference:
             if problem.system not in self._shared:
                 self._shared[problem.system] = SharedState(GraphView(problem, self.checker, self._graph))
             return infer(
@@ -217,17 +217,12 @@ class InvariantSearch:
                 on_stage=progress,
                 on_status=self.status,
                 budget=budget,
-                small=small,
                 shared=self._shared[problem.system],
                 quick=self.quick,
             )
 
         problem = self.make_problem(goal, (*self.assumptions, *assumed))
-        fixed = self.constants.propose(Strength.CHOICE)
-        small = self.make_problem(goal, (*problem.from_model, *fixed)) if fixed else None
-        outcome = search(problem, small)
-        if small is not None and isinstance(outcome, Synthesised) and outcome.states:
-            problem = small
+        outcome = search(problem)
         while (others := _find_refuting_constants(outcome)) is not None and true_in_model():
             more = [f for f in self.constants.exclude(others, Strength.CHOICE) if f not in problem.from_model]
             if not more:

@@ -21,7 +21,6 @@ from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import build_typing
 from tlaverify.search.invariance.checked import check_module
-from tlaverify.search.invariance.few_states import plan_proof_by_states
 from tlaverify.search.invariance.outcome import Synthesised, is_open
 from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
@@ -61,15 +60,12 @@ def _answer(model: GraphView, proposal: Proposal) -> Feedback:
         return Feedback(proposal, proof, None)
     checked = check_module(proof, proof.write_module(), proof.prover.trials)
     lemmas = {} if proposal.is_reported else proof.lemmas
-    result = Synthesised(checked, lemmas, proposal.reasons, states=len(proposal.successors))
-    return Feedback(proposal, proof, None, result=result)
+    return Feedback(proposal, proof, None, result=Synthesised(checked, lemmas, proposal.reasons))
 
 
 def _enter(model: GraphView, proposal: Proposal) -> InvariantProof:
     """Add the rows of the proposal to an extract of the model's graph, and plan their cells."""
     problem, lemmas = proposal.problem, proposal.lemmas
-    if proposal.successors:
-        return plan_proof_by_states(problem, proposal.successors, model.prover.trials)
     if isinstance(lemmas, LemmaProposal):
         return model.propose(problem, lemmas, restate=proposal.restate)
     if proposal.aim is Aim.TYPES:

@@ -60,7 +60,6 @@ class Synthesised:
     largest      the sizes of the constants in the largest of these instances.
     apart        the values that distinguish the state of the first refuted step from the reachable states.
     unmet        assumptions for which neither a model nor a contradiction was found.
-    states       the number of states if the proof enumerates them; else 0.
     interrupted  whether Ctrl-C came after the proof was checked.
     written      the proof in the written module, which the reports then describe.
     """
@@ -72,7 +71,6 @@ class Synthesised:
     largest: tuple[tuple[Symbol, int], ...] = ()
     apart: Apart | None = None
     unmet: tuple[Hypothesis, ...] = ()
-    states: int = 0
     interrupted: bool = False
     written: ProofSummary | None = None
 

@@ -7,8 +7,8 @@ A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Generator, Sequence
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import TypeAlias, TypeVar
 
@@ -51,7 +51,6 @@ class Proposal:
     depth      how hard the prover tries each cell.  The likelier the guess, the deeper.
     exhaustive, locate  as for ``prove_cells``.
     restate    gives a learner's new clause the form in which it is proved.
-    successors  in place of lemmas, the formula of each reachable state and that of its successors.
     reasons    why each clause is needed, for the report.
     is_reported  whether other goals have reported the lemmas already.
     continues  the proof of the earlier proposal that this one repeats; see ``Feedback.again``.
@@ -64,7 +63,6 @@ class Proposal:
     exhaustive: bool = False
     locate: bool = False
     restate: Callable[[Term], Term] = lambda formula: formula
-    successors: Mapping[Term, Term] = field(default_factory=dict)
     reasons: tuple[Reason, ...] = ()
     is_reported: bool = False
     continues: InvariantProof | None = None

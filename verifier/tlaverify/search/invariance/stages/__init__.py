@@ -47,7 +47,6 @@ def infer(
     on_stage: Callable[[str], None],
     on_status: Callable[[str], None] = lambda _: None,
     budget: float = 1.0,
-    small: Problem | None = None,
     shared: SharedState | None = None,
     quick: bool = False,
 ) -> Inference:
@@ -56,7 +55,6 @@ def infer(
     on_stage   is called with a message when a stage begins.
     on_status  is called often, with a line about the progress.
     budget     multiplies the limits of the search. The prover has its own budget.
-    small      the same problem with more assumptions. It is solved instead if it has few states.
     shared     is shared by the searches for all goals of the problem's system.
     quick      whether to try only the stages that take a second or two.
 
@@ -65,7 +63,7 @@ def infer(
     on_status("trying a proof without lemmas")
     possibly_inconsistent = require_consistent(problem, checker.prover)
     shared = shared or SharedState(GraphView(problem, checker))
-    run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared)
+    run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, shared=shared)
     try:
         result: Inference | None = _run_stages(run, quick)
         if result is None and not quick:

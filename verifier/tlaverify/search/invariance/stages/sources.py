@@ -31,7 +31,6 @@ from tlaverify.search.invariance.stages.quick_mining import (
 from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_until_late, take_turn
 from tlaverify.search.invariance.stages.without_search import (
-    propose_all_states,
     propose_fewer_types,
     propose_no_lemmas,
     propose_own_predicates,
@@ -109,7 +108,6 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("mining", propose_mined, when=should_mine_first),
     # The usual way.
     LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
-    LemmaSource("enumeration", propose_all_states),
     LemmaSource("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True), for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
     LemmaSource(LEARNER, propose_until_late),
@@ -121,8 +119,6 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource(CONJECTURES, propose_conjectures),
     LemmaSource("mining", propose_mined),
     LemmaSource("mining", propose_mined),  # again, if other goals have new lemmas
-    # This comes late, because a step goal is slow for each state.
-    LemmaSource("enumeration", propose_all_states, for_invariants=False, for_steps=True),
     # The long searches get the rest of the budget (ADR 029).
     LemmaSource("short-clauses", partial(take_turn, name="short-clauses"), for_steps=True),
     LemmaSource("general-resumed", partial(take_turn, name=LEARNER), for_steps=True),

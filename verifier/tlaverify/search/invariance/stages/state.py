@@ -138,7 +138,6 @@ class InferenceRun:
     on_stage: Callable[[str], None]
     on_status: Callable[[str], None]
     budget: float
-    small: Problem | None
     shared: SharedState
     widened: bool = False
     has_conjectured: bool = False

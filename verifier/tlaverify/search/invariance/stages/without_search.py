@@ -1,4 +1,4 @@
-"""The sources that learn no clauses: the property alone, each state, and the module's own predicates."""
+"""The sources that learn no clauses: the property alone, and the module's own predicates."""
 
 from __future__ import annotations
 
@@ -23,7 +23,6 @@ from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import widen_types
 from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.candidates import select_predicates
-from tlaverify.search.invariance.few_states import enumerate_states
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
@@ -153,15 +152,6 @@ def _has_cti(run: InferenceRun, target: Lemma | None) -> bool | None:
         if problem.typing.missing is None and (sample := space.get_instances(problem).sample_smallest()):
             return has_cti([space.get_oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
     return None
-
-
-def propose_all_states(run: InferenceRun) -> Proposals[None]:
-    """If there are few reachable states, their disjunction is inductive."""
-    run.on_status("looking at each state")
-    problem = run.small or run.problem
-    if successors := enumerate_states(problem):
-        pause(Cost.PROOF)
-        yield Proposal(problem, depth=Depth.FULL, successors=successors)
 
 
 def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
