@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import Cost, pause
@@ -20,7 +21,7 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import widen_types
+from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
@@ -162,8 +163,7 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
     if not (predicates := list_true_definitions(space.get_instances(problem))):
         return
     own = next(filter(None, (extract_typing(problem.system, p, "") for p in predicates)), None)
-    typed = 0 if own is None or own.formula in predicates else len(own.types)
-    if own is not None and not problem.typing.name and 0 < typed < len(problem.system.variables):
+    if own is not None and not problem.typing.name and _is_partial(own, predicates, problem):
         # The predicates state the other types in other words, so there is no circuit.
         pause(Cost.FALLBACK)
         yield from select_predicates(replace(problem, typing=own), predicates, Depth.THOROUGH)
@@ -172,3 +172,8 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
             synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
             if failure := (yield from propose_learned(run, synthesis)):
                 yield from propose_search(run, failure)
+
+
+def _is_partial(own: Typing, predicates: Sequence[Term], problem: Problem) -> bool:
+    """Whether the types are only a part of a predicate, and only for some of the variables."""
+    return own.formula not in predicates and 0 < len(own.types) < len(problem.system.variables)
