@@ -1,4 +1,4 @@
-"""Count the states that TLC and ``verify check`` find in the same CPU time, on one core.
+"""Count the states that TLC and ``verify check`` find in each CPU second, on one core.
 
     python -m bench throughput CHECKOUTS CLASSPATH [--seconds 60] [--only TEXT] [--small]
 
@@ -41,7 +41,13 @@ _WARM_UP_STATES = 8_000
 
 class Progress(NamedTuple):
     states: int
+    seconds: float
     mebibytes: int
+
+    @property
+    def rate(self) -> float:
+        """States for each CPU second.  A tool may finish early, or take time to stop."""
+        return self.states / self.seconds
 
 
 def _run_for(seconds: int, command: list[str], folder: Path, count: str) -> Progress:
@@ -56,7 +62,7 @@ def _run_for(seconds: int, command: list[str], folder: Path, count: str) -> Prog
         text = output.read()
     if not (counts := re.findall(count, text)):
         sys.exit(text)
-    return Progress(int(counts[-1].replace(",", "")), usage.ru_maxrss >> 10)
+    return Progress(int(counts[-1].replace(",", "")), usage.ru_utime + usage.ru_stime, usage.ru_maxrss >> 10)
 
 
 def run_tlc(module: Path, config: Path, class_path: str, seconds: int) -> Progress:
@@ -155,8 +161,9 @@ def main() -> int:
         with ThreadPoolExecutor() as pool:
             running = pool.submit(run_tlc, *model, given.class_path, given.seconds)
             ours, tlc = run_verify(*model, given.seconds), running.result()
-        ratios.append(ours.states / tlc.states)
-        states, memory = f"{ours.states:,} | {tlc.states:,}", f"{ours.mebibytes:,} | {tlc.mebibytes:,}"
+        ratios.append(ours.rate / tlc.rate)
+        states = " | ".join(f"{run.states:,} in {run.seconds:.0f} s" for run in (ours, tlc))
+        memory = f"{ours.mebibytes:,} | {tlc.mebibytes:,}"
         print(f"| {Path(module).stem} | {states} | {ratios[-1]:.2f} | {memory} |", flush=True)
     if ratios:
         print(f"geometric mean {geometric_mean(ratios):.2f}, worst {min(ratios):.2f}")

@@ -91,7 +91,7 @@ class CachedTerm:
             return False
         self._space.instance.count_calls(self._function, len(keys))
         try:
-            return all(map(self._function, map(self._space.state, keys), *map(repeat, self._arguments)))
+            return all(map(self._function, self._space.layout.states(keys), *map(repeat, self._arguments)))
         except FAILURES:
             return False
 

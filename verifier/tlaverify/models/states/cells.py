@@ -12,8 +12,9 @@ Source: G. Holzmann, "State compression in SPIN" (1997).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import repeat
 from operator import getitem
 from typing import Any, Final, Protocol, TypeAlias
 
@@ -218,6 +219,11 @@ class StateLayout:
 
     def state(self, key: int) -> tuple[Value, ...]:
         return tuple([values[key & field.mask] for values, field in self._fields])
+
+    def states(self, keys: Sequence[int]) -> Iterator[tuple[Value, ...]]:
+        """The states of many keys.  Decoding them variable by variable needs no Python call for each."""
+        columns = (map(values.__getitem__, map(field.mask.__and__, keys)) for values, field in self._fields)
+        return zip(*columns, strict=True) if self._fields else repeat((), len(keys))
 
     def _split(self, value: Value, name: str, domains: CellSet, room: int) -> StatePart:
         cell = StateCell(self, name, domains)

@@ -88,8 +88,11 @@ _RUN_SECONDS: Final = 75.0
 
 A user still waits for that; ``verify check`` is for longer runs.
 """
-_NAMED_BUDGET: Final = 3.5
-"""A search for one named property gets this many budgets, because no other answer waits for it."""
+_NAMED_BUDGET: Final = 5.0
+"""A search for one named property gets this many budgets, because no other answer waits for it.
+
+With 3.5, the hardest research protocol gets its invariant, but no proof of it.
+"""
 _HEAD_START: Final = 10.0
 """The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
 _PATIENCE: Final = 10.0
