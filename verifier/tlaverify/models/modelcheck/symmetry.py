@@ -44,9 +44,11 @@ class Orbits:
         )
         # The search extends a history with the least model values first.  So if histories decide, most
         # new states are their own representatives, and need no image.
-        histories_first = sorted(parts, key=lambda part: not _starts_empty(part))
+        self._histories: Final = [part for part in parts if _starts_empty(part)]
         self._filters: Final = [
-            (part.field, Memo(partial(self._keep_least, part), _MAX_CACHED)) for part in histories_first
+            (part.field, Memo(partial(self._keep_least, part), _MAX_CACHED))
+            for part in parts
+            if part not in self._histories
         ]
         self._images: Final = [
             (part.field, Memo(partial(self._image_code, part), _MAX_CACHED)) for part in parts
@@ -55,10 +57,13 @@ class Orbits:
     def representative(self, key: int) -> int:
         """The key of an image that is the same for all states of the orbit.  Other parts must be 0."""
         candidates = self._all
+        for part in self._histories:  # nearly every state has its own, so a cache would only cost time
+            if len(candidates) > 1:
+                candidates = self._keep_least(part, (key & part.field.mask, candidates))
         for field, kept in self._filters:
-            candidates = kept[key & field.mask, candidates]
             if len(candidates) == 1:
                 break
+            candidates = kept[key & field.mask, candidates]
         if 0 in candidates:
             return key
         index = min(candidates)

@@ -235,16 +235,14 @@ class Waves:
         """For each new fingerprint, the first of its states that the constraints accept."""
         fingerprints = chain.from_iterable(self._workers.map(self._fingerprints, _chunks(keys)))
         seen = self._graph.parents
-        unseen = {key: own for key, own in zip(keys, fingerprints, strict=True) if own not in seen}
-        first = {own: key for key, own in reversed(unseen.items())}
-        rejected = self._rejected([key for key, own in unseen.items() if first[own] == key])
-        if rejected:  # a constraint may tell apart states with one fingerprint
-            rejected |= self._rejected([key for key, own in unseen.items() if key != first[own] in rejected])
-        new: dict[int, int] = {}
-        for key, own in unseen.items():
-            if key not in rejected:
-                new.setdefault(own, key)
-        return new
+        unseen = [(own, key) for own, key in zip(fingerprints, keys, strict=True) if own not in seen]
+        first = _keep_first(unseen)
+        rejected = self._rejected(list(first.values()))
+        if not rejected:
+            return first
+        # A constraint may tell apart states with one fingerprint.
+        rejected |= self._rejected([key for own, key in unseen if key != first[own] in rejected])
+        return _keep_first((own, key) for own, key in unseen if key not in rejected)
 
     def _rejected(self, keys: list[int]) -> set[int]:
         if not self._expected.invariants and not self._expected.constraints:
@@ -315,6 +313,14 @@ class Waves:
         """The checker records which constraints have an effect."""
         if constraint not in self._expected.agenda.rejecting:
             raise _Remarkable
+
+
+def _keep_first(pairs: Iterable[tuple[int, int]]) -> dict[int, int]:
+    """For each fingerprint its first key, in the order of these keys."""
+    first: dict[int, int] = {}
+    for own, key in pairs:
+        first.setdefault(own, key)
+    return first
 
 
 def _chunks(keys: list[int]) -> list[list[int]]:

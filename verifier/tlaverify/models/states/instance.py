@@ -192,8 +192,9 @@ class Instance:
 
     def note_value(self, value: Value) -> None:
         """Record a departure if TLC cannot store this value of a variable."""
-        self._writer.names["sized"](value)
-        if isinstance(value, frozenset):
+        if type(value) is int:
+            self._writer.names["sized"](value)
+        elif isinstance(value, frozenset):
             kinds = {tuple if kind is Function else kind for kind in set(map(type, value))}
             if len(kinds - {Model}) > 1:
                 self.note_departure(MIXED)
