@@ -12,6 +12,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable, Iterable
+from itertools import zip_longest
 from typing import Final
 
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
@@ -102,13 +103,13 @@ class _Writer:
             self.term(statement, levels)
             return
         self.put("[box" if statement.boxed else "[")
-        for element in statement.context:
+        for element, following in zip_longest(statement.context, statement.context[1:]):
             if isinstance(element, New):
                 symbol = element.symbol
                 self.put(f"new {symbol.kind.value} {symbol.arity} {int(symbol.level)}")
                 if element.domain is not None:
                     self.term(element.domain, levels)
-                elif self._exact:
+                elif isinstance(following, Term):  # or ``NEW x, S`` would read like ``NEW x \in S``
                     self.put("no domain")
                 levels = _more(levels, (symbol,))
             else:
