@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from pathlib import Path
 
@@ -80,6 +81,15 @@ def test_project(folder: str, argument: str, code: int, words: str, capsys: Outp
 def test_link(stated: str, proved: str, code: int) -> None:
     write(X=stated, X_proofs=proved)
     assert [verify("check", "X.tla") for _ in ("cold", "cached")] == [code, code]
+    assert verify("explain", "X.tla") == code
+
+
+def test_explain_names_the_theorem_with_the_proof(capsys: Output) -> None:
+    write(X="THEOREM T == 1 # 2", X_proofs="THEOREM U == 1 # 2 OBVIOUS")
+    assert verify("explain", "X!T") == 0
+    assert "X!T/goal: its proof is that of X_proofs!U (X_proofs.tla:2)" in capsys.readouterr().out
+    assert verify("explain", "X!T", "--json") == 0
+    assert json.loads(capsys.readouterr().out)["links"] == {"X!T": "X_proofs!U"}
 
 
 def test_a_second_link_does_not_hide_an_assumption() -> None:

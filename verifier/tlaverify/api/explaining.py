@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.explanation import Explainer, Explanation
 from tlaverify.check.session.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -82,7 +83,7 @@ def explain(module: Module, selector: str, *, job: Job | None = None) -> Explain
     ``selector`` is as for ``check``. A cancelled job returns the explanations that were found so far.
     """
     job = job or Job()
-    project = job.project(module, selector)
+    project = add_cited(job.project(module, selector))
     result = ExplainResult(project)
     with job.workers(replace(job.options, refuter="")) as pool:
         result = explain_project(project, job.options, pool, Findings(job.report))
@@ -94,6 +95,7 @@ def explain_project(
 ) -> ExplainResult:
     """Like ``explain``, for any number of modules. After Ctrl-C, the result is partial.
 
+    project          with the theorems that it cites, and its links (``add_cited``).
     quick_citations  whether to try the nearest citations before the search for a counterexample.
     """
     explainer, chosen = Explainer(project, replace(options, refuter=""), pool), project.obligations

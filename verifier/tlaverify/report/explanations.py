@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tlaverify.check.audit.dependencies import LINK
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import Run
@@ -14,6 +15,14 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown
 from tlaverify.report.failures import conditional_diagnostic
+
+
+def proved_line(obligation: Obligation) -> str:
+    """The line for an obligation that needs no explanation.  A link names the theorem with the proof."""
+    if obligation.kind != LINK:
+        return f"{obligation.id}: proved"
+    (proof,) = obligation.rests_on
+    return f"{obligation.id}: its proof is that of {proof.fact} ({shown_path(proof.place.path)}:{proof.place.line})"
 
 
 def heading(obligation: Obligation) -> list[str]:

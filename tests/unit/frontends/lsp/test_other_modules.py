@@ -92,3 +92,33 @@ def test_no_proof_from_a_contradiction_is_written(edit: Callable[[], Editor], tm
         asked = editor.until(lambda m: m.get("method") in ("workspace/applyEdit", "window/showMessage"))
         assert asked["method"] == "window/showMessage", asked
         assert "Pos and Neg cannot both hold" in asked["params"]["message"]
+
+
+STATED = "---- MODULE X ----\nTHEOREM T == 1 # 2\nTHEOREM U == 2 # 1\n====\n"
+PROOFS = "---- MODULE X_proofs ----\nEXTENDS X\nTHEOREM T BY U\nTHEOREM U OBVIOUS\n====\n"
+
+
+def test_a_theorem_has_the_mark_of_its_proof_in_another_module(
+    edit: Callable[[], Editor], tmp_path: Path
+) -> None:
+    for name, text in (("X", STATED), ("X_proofs", PROOFS)):
+        (tmp_path / f"{name}.tla").write_text(text, encoding="utf-8")
+    editor = edit()
+    stated = editor.open(tmp_path / "X.tla", STATED)
+    editor.diagnostics(stated, lambda found: any("not checked" in d["message"] for d in found))
+    proofs = editor.open(tmp_path / "X_proofs.tla", PROOFS)
+
+    def await_marks(uri: str, statuses: list[str]) -> None:
+        editor.until(
+            lambda message: (
+                message.get("method") == "tlaplus/tlaps/proofStepMarkers"
+                and message["params"][0] == uri
+                and [mark["status"] for mark in message["params"][1]] == statuses
+            )
+        )
+
+    await_marks(proofs, ["pending", "pending"])
+    editor.check(proofs, 1)
+    await_marks(stated, ["proved", "proved"])
+    editor.change(proofs, PROOFS.replace("U OBVIOUS", "V == 2 # 3 OBVIOUS"), 2)
+    await_marks(stated, ["omitted", "missing"])

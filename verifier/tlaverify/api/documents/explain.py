@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
+from tlaverify.check.audit.dependencies import LINK
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.suggestions import find_proof
@@ -61,6 +62,7 @@ class ExplainJson:
     open_steps: Sequence[OpenStepJson]
     explanations: Sequence[ExplanationJson]
     contradictory: Sequence[str]
+    links: Mapping[str, str]
 
 
 def explain_exit(found: ExplainResult) -> Exit:
@@ -91,6 +93,7 @@ def explain_document(found: ExplainResult) -> Document:
         ],
         explanations=[_describe_explanation(e) for e in found.explanations],
         contradictory=found.contradictory,
+        links={o.step: o.rests_on[0].fact for o in project.obligations if o.kind == LINK},
     )
     left = [o.id for o in project.obligations if o.id not in answered]
     if found.interrupted and not left:  # their contexts and the theorems that they cite come last

@@ -55,6 +55,7 @@ class Explanation:
 class Explainer:
     """Explains the unproved obligations of a project, one at a time.
 
+    project  with the theorems that it cites (``add_cited``).
     options  for proving obligations.  They have no refuter, because a wider search for counterexamples
              follows.
     """
@@ -142,7 +143,6 @@ class Explainer:
 
     def run_dependencies(self, results: Sequence[Result]) -> Run:
         """A run over the theorems on which the selected ones depend; ``results`` are known already."""
-        from tlaverify.check.session.cited import add_cited
         from tlaverify.check.session.run import run_project
 
         by_id = {r.id: r for r in results}
@@ -156,7 +156,7 @@ class Explainer:
             )
             for m in self._project.modules
         )
-        project = add_cited(replace(self._project, modules=modules))
+        project = replace(self._project, modules=modules)
         return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
 
     def _trials(self, share: float) -> Trials:

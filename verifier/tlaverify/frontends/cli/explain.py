@@ -56,7 +56,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
 
     check_module_file(flags.tla, "--tla")
     example = "a theorem, a step, an obligation or FILE:LINE"
-    settings, console, project = open_selected(selectors, flags, example)
+    settings, console, project = open_selected(selectors, flags, example, with_cited=True)
     width = min(console.width or _WIDTH, _MAX_WIDTH)
     shown = ShownFindings(
         console,

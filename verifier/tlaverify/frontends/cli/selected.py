@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.api.documents.project import selected_ids
+from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.project import Project, open_project
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.config import Settings, read_settings
@@ -14,11 +15,12 @@ from tlaverify.frontends.cli.reply import asked_for
 
 
 def open_selected(
-    selectors: Sequence[str], flags: Flags, example: str = ""
+    selectors: Sequence[str], flags: Flags, example: str = "", *, with_cited: bool = False
 ) -> tuple[Settings, Console, Project]:
     """Read the selected modules, and print what is wrong with them.
 
     example  what can be selected, if an empty selection does not mean everything.
+    with_cited  whether to add the theorems on which the selected ones depend, and the links to proofs.
 
     Raises UsageProblem.
     """
@@ -29,6 +31,8 @@ def open_selected(
         raise UsageProblem(f"this command cannot print {given}", "formats: text, json")
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     project = open_project(selectors, settings.folders, flags.keywords)
+    if with_cited:
+        project = add_cited(project)
     asked_for(selected_ids(project))
     console.diagnostics(project.diagnostics)
     return settings, console, project

@@ -15,7 +15,7 @@ from tlaverify.explain.render.text import short_lines
 from tlaverify.frontends.cli.console import Console
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.words import plural
-from tlaverify.report.explanations import advice_lines, found_lines, heading
+from tlaverify.report.explanations import advice_lines, found_lines, heading, proved_line
 from tlaverify.solvers.schedule.result import Result
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ class ShownFindings(Findings):
         if not result.proved:
             self._print([f"{obligation.id}: {reason(result.verdict)}"])
         elif not self._quiet:
-            self._proved.append(f"{obligation.id}: proved")
+            self._proved.append(proved_line(obligation))
         self._print(() if claim is None else claim.lines(self._width))
 
     def failed(self, obligation: Obligation) -> None:

@@ -224,6 +224,7 @@ class DocumentChecker:
             reading.version,
             known,
             cited=reading.cited,
+            links=reading.links,
             renamed=reading.renamed,
         )
 

@@ -9,7 +9,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.session.cited import add_cited
+from tlaverify.check.audit.dependencies import LINK
+from tlaverify.check.session.cited import Verdicts, add_cited
 from tlaverify.check.session.contexts import known_contradictions
 from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.run import in_dependency_order
@@ -44,6 +45,7 @@ class ReadText:
     """A text that was read.
 
     cited    the state of the other modules' theorems on which its own theorems depend.
+    links    by the id of a theorem without a proof, its link to a proof in another module.
     renamed  obligations that had another id before.
     """
 
@@ -51,6 +53,7 @@ class ReadText:
     version: int
     snapshot: Snapshot
     cited: tuple[SelectedModule, ...]
+    links: Mapping[str, Obligation]
     renamed: Renamed
 
 
@@ -116,14 +119,16 @@ class ModuleReader:
                 _ = theorem.digests
             last = self._last.get(path)
             if last is None:
-                self._last[path] = ReadText(
-                    text, version, snapshot, self._load_cited_modules(snapshot, roots), {}
-                )
+                renamed: Renamed = {}
+            elif last.snapshot is not snapshot:
+                renamed = find_renamed_obligations(last.snapshot, last.renamed, snapshot)
+            elif self._stale or _lacks_a_proof(snapshot):  # a link depends on files outside the snapshot
+                renamed = last.renamed
+            else:
+                self._last[path] = replace(last, text=text, version=version)
                 continue
-            same = last.snapshot is snapshot
-            cited = last.cited if same and not self._stale else self._load_cited_modules(snapshot, roots)
-            others = last.renamed if same else find_renamed_obligations(last.snapshot, last.renamed, snapshot)
-            self._last[path] = ReadText(text, version, snapshot, cited, others)
+            cited, links = self._load_cited(snapshot, roots)
+            self._last[path] = ReadText(text, version, snapshot, cited=cited, links=links, renamed=renamed)
         self._stale = False
         return dict(self._last)
 
@@ -159,18 +164,25 @@ class ModuleReader:
             if memory is not None and proved:
                 memory.keep_verdicts(path, [o for o, _ in proved], {r.id: r for _, r in proved})
 
-    def _load_cited_modules(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> tuple[SelectedModule, ...]:
-        """The state of the other modules' theorems on which this module depends, from earlier runs."""
+    def _load_cited(
+        self, snapshot: Snapshot, roots: tuple[Path, ...]
+    ) -> tuple[tuple[SelectedModule, ...], dict[str, Obligation]]:
+        """The state of the other modules' theorems on which this module depends, and the links to them."""
         if snapshot.program is None:
-            return ()
+            return (), {}
         project = Project((whole_module(snapshot, roots),), workspace=lambda: self._workspace)
         with self._memory() as memory:
-            if memory is None:
-                return tuple(
-                    in_dependency_order(add_cited(project, verdicts=lambda path, obligations: {}).cited)
-                )
-            cited = in_dependency_order(add_cited(project, verdicts=memory.verdicts).cited)
-            return tuple(replace(m, contradictions=known_contradictions(m, memory)) for m in cited)
+            verdicts: Verdicts = (lambda path, obligations: {}) if memory is None else memory.verdicts
+            project = add_cited(project, verdicts=verdicts)
+            cited = in_dependency_order(project.cited)
+            if memory is not None:
+                cited = [replace(m, contradictions=known_contradictions(m, memory)) for m in cited]
+        return tuple(cited), {o.step: o for o in project.obligations if o.kind == LINK}
+
+
+def _lacks_a_proof(snapshot: Snapshot) -> bool:
+    """Whether the module has a theorem without any proof."""
+    return any(o.omitted and o.step == name for name, t in snapshot.theorems.items() for o in t.obligations)
 
 
 def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Result]) -> None:

@@ -162,25 +162,37 @@ class States:
         text: str,
         version: int,
         known: Known,
+        *,
         cited: Sequence[SelectedModule] = (),
+        links: Mapping[str, Obligation] | None = None,
         renamed: Renamed | None = None,
     ) -> ModuleState:
         """The present state.
 
         cited    the state of cited theorems of other modules; a module comes after those that it cites.
+        links    by the id of a theorem without a proof, its link to a proof among those theorems.
         renamed  obligations whose results are stored under their first digests.
         """
-        dependency_graph = DependencyGraph()
-        for module, theorem in in_citation_order(cited):
-            dependency_graph.add(theorem, module.contradictions.get(theorem.outline.id, ()))
-        proofs, theorems = {}, []
+        proofs = {}
         for name, proof in snapshot.theorems.items():
-            if proof.obligations:
-                made = proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
-                absurd = known.absurd.get(proof.digests, ())
-                open_ = dependency_graph.add(made.selected, absurd).open
-                theorems.append(_conditional(made.steps[name], open_))
+            if links and name in links:
+                proofs[name] = _linked_proof(proof, links[name], self._proofs.get(name))
+            elif proof.obligations:
+                proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
         self._proofs = proofs
+        own = SelectedModule(
+            snapshot.path,
+            snapshot.path.stem,
+            tuple(proof.selected for proof in proofs.values()),
+            contradictions={name: known.absurd.get(snapshot.theorems[name].digests, ()) for name in proofs},
+        )
+        # The two kinds of theorems are ordered together, because a linked proof may cite this module.
+        dependency_graph, open_ = DependencyGraph(), {}
+        for module, theorem in in_citation_order((*cited, own)):
+            dependencies = dependency_graph.add(theorem, module.contradictions.get(theorem.outline.id, ()))
+            if module is own:
+                open_[theorem.outline.id] = dependencies.open
+        theorems = (_conditional(proof.steps[name], open_[name]) for name, proof in proofs.items())
         return ModuleState(
             snapshot.path, text, version, snapshot, problems=snapshot.diagnostics, theorems=tuple(theorems)
         )
@@ -213,6 +225,18 @@ def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proo
     results = tuple(s.judged for s in states if s.judged is not None)
     left_out = tuple(s.obligation.step for s in states if s.judged is None)
     return _Proof(tuple(states), steps, SelectedTheorem(proof.outline, (), left_out, results))
+
+
+def _linked_proof(stated: TheoremSnapshot, link: Obligation, before: _Proof | None) -> _Proof:
+    """The state of a theorem whose proof is in another module.  Like a citation, it rests on that one."""
+    if before is not None and before.states[0].obligation is link:
+        return before
+    digest = stated.digests[0]
+    result = _current_result(link, digest, None)
+    assert result is not None  # a link needs no solver
+    states = (ObligationState(link, EditorStatus.PROVED, digest, result, judged=result),)
+    step = StepState(stated.outline, EditorStatus.PROVED, states)
+    return _Proof(states, {link.step: step}, SelectedTheorem(stated.outline, (), (), (result,)))
 
 
 def _add_step(
