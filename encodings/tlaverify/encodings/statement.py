@@ -19,6 +19,9 @@ MAX_TEXT: Final = 8_000_000
 
 An expression is a graph that shares subterms, but its text is a tree, which can be exponentially larger."""
 
+_UNMEASURED_TEXT: Final = 100_000
+"""A longer text is measured before it is written, because the texts of all its parts can fill the memory."""
+
 
 class TooLong(Exception):
     """The text would have more than ``MAX_TEXT`` characters."""
@@ -95,10 +98,23 @@ def _symbols(expression: Expr) -> frozenset[str]:
 
 def text(e: Expr) -> str:
     """The expression in SMT-LIB.  Raises TooLong."""
-    return _text(e, {})
+    try:
+        return _text(e, {}, _UNMEASURED_TEXT)
+    except TooLong:
+        if _count_characters(e, {}) > MAX_TEXT:
+            raise
+    return _text(e, {}, MAX_TEXT)
 
 
-def _text(e: Expr, made: dict[int, str]) -> str:
+def _count_characters(e: Expr, counted: dict[int, int]) -> int:
+    """A lower bound for the length of the text: its names, and a space before each argument."""
+    if id(e) not in counted:
+        own = 0 if e.bound else len(e.name or e.op.text)
+        counted[id(e)] = own + sum([1 + _count_characters(a, counted) for a in e.args])
+    return counted[id(e)]
+
+
+def _text(e: Expr, made: dict[int, str], limit: int) -> str:
     """``made`` maps the ids of subexpressions to their texts, because many occur several times."""
     known = made.get(id(e))
     if known is not None:
@@ -107,15 +123,15 @@ def _text(e: Expr, made: dict[int, str]) -> str:
         return f"(- {e.name[1:]})" if e.name.startswith("-") else e.name
     if e.bound:
         bound = " ".join(f"({symbol_text(b.name)} {b.sort})" for b in e.bound)
-        body = _text(e.args[0], made)
+        body = _text(e.args[0], made, limit)
         if e.pats:
-            pats = " ".join(f":pattern ({' '.join(_text(t, made) for t in p)})" for p in e.pats)
+            pats = " ".join(f":pattern ({' '.join(_text(t, made, limit) for t in p)})" for p in e.pats)
             body = f"(! {body} {pats})"
         out = f"({e.op} ({bound}) {body})"
     else:
         head = symbol_text(e.name) if e.name else e.op.text
-        out = f"({head} {' '.join([_text(a, made) for a in e.args])})" if e.args else head
-    if len(out) > MAX_TEXT:
+        out = f"({head} {' '.join([_text(a, made, limit) for a in e.args])})" if e.args else head
+    if len(out) > limit:
         raise TooLong
     made[id(e)] = out
     return out

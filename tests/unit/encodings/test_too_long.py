@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import tracemalloc
 from pathlib import Path
 
 import pytest
@@ -9,9 +10,13 @@ import pytest
 from tlaverify.encodings import smt
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.encodings.smt import U
-from tlaverify.encodings.statement import TooLong, text
+from tlaverify.encodings.statement import MAX_TEXT, TooLong, text
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 DOUBLINGS = 60
 
@@ -24,12 +29,41 @@ def test_an_expression_that_shares_its_parts() -> None:
         text(e)
 
 
-def test_definitions_that_use_one_another_twice(tmp_path: Path) -> None:
+def test_a_text_that_grows_slowly_is_refused_before_it_is_written() -> None:
+    part = e = smt.app("a" * 20_000, (), U)
+    for _ in range(410):
+        e = smt.app("f", (e, part), U)
+    tracemalloc.start()
+    try:
+        with pytest.raises(TooLong):
+            text(e)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert peak < MAX_TEXT
+
+
+@pytest.fixture
+def obligation(tmp_path: Path) -> Obligation:
     lets = "\n".join(f"  a{n + 1} == <<a{n}, a{n}>>" for n in range(DOUBLINGS))
     path = tmp_path / "Twice.tla"
     theorem = f"THEOREM ASSUME NEW a0 PROVE LET\n{lets}\n  IN a{DOUBLINGS} # a0\nOBVIOUS"
     path.write_text(f"---- MODULE Twice ----\n{theorem}\n====\n", encoding="utf-8")
     program = load_module(path)
-    ((obligation,),) = (t.obligations for t in obligations_of(program.main, program))
+    ((only,),) = (t.obligations for t in obligations_of(program.main, program))
+    return only
+
+
+def test_definitions_that_use_one_another_twice(obligation: Obligation) -> None:
     with pytest.raises(NotApplicable, match="more than a million subterms"):
         encode(obligation, "typed-def")
+
+
+@pytest.mark.parametrize(("budget", "tried"), [(0.1, 3), (1.0, 6)])
+def test_failed_encodings_use_up_the_budget(obligation: Obligation, budget: float, tried: int) -> None:
+    (result,) = run([obligation], Options(jobs=1, budget=budget)).results
+    assert isinstance(result.verdict, Unknown)
+    assert "more than a million subterms" in result.verdict.reason
+    encodings = [attempt.encoding for attempt in result.attempts]
+    assert len(encodings) == tried
+    assert {"typed-def", "uninterpreted", "typed-split"} <= set(encodings)

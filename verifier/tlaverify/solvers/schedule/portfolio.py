@@ -59,6 +59,13 @@ class Portfolio:
     total: float
 
 
+def family_of(encoding: str) -> str:
+    """The encodings of a family write similar texts.  If one is too large, the others nearly always are."""
+    if encoding.endswith("-split"):
+        return "split"
+    return "untyped" if encoding.startswith(("untyped", "uninterpreted")) else "typed"
+
+
 def load_portfolio(name: str) -> Portfolio:
     """The portfolio called ``name``, or the one in the file ``name`` if that ends in ``.toml``.
 

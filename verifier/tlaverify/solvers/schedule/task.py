@@ -8,6 +8,7 @@ from __future__ import annotations
 import random
 import time
 import traceback
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -35,7 +36,7 @@ from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
-from tlaverify.solvers.schedule.portfolio import Pass
+from tlaverify.solvers.schedule.portfolio import Pass, family_of
 from tlaverify.solvers.schedule.result import Attempt, Parts
 from tlaverify.solvers.schedule.tools import Plan, Tools
 from tlaverify.solvers.schedule.wire import PackedObligation, Receiver
@@ -56,6 +57,8 @@ _LATE_PASS_SECONDS: Final = 0.05
 
 _CHARS_PER_SECOND: Final = 2_000_000
 """Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
+_OUT_OF_MEMORY_SECONDS: Final = 4.0
+"""An encoding that fills the memory counts like one whose text becomes too long."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +161,7 @@ class PortfolioRun:
     written  nominal seconds for the queries' texts.  They are at most half of an obligation's total, and are
              subtracted from the solvers' share.
     counted  in a trial, the encodings and parts of the queries that ``written`` includes.
-    wasted   nominal seconds for texts that became too long.
+    wasted   by family of encodings, nominal seconds for those that were given up as too large.
     sought   the search for a counterexample has run.
     hinting  the use of hints.
     """
@@ -174,7 +177,7 @@ class PortfolioRun:
     spent: float = 0.0
     written: float = 0.0
     counted: set[tuple[str, int]] = field(default_factory=set)
-    wasted: float = 0.0
+    wasted: defaultdict[str, float] = field(default_factory=lambda: defaultdict(float))
     sought: bool = False
     encode_seconds: float = 0.0
     hinting: Hinting = field(init=False)
@@ -189,6 +192,8 @@ class PortfolioRun:
             self._count(attempt)
             if attempt.outcome is None and attempt.note:
                 self.made[attempt.encoding] = _Encoded(note=attempt.note, cause=attempt.cause)
+                if attempt.cause is Cause.MEMORY:
+                    self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
         for step in self.tools.plan.portfolio.passes:
             verdict = self._by_hint(step) or self._pass(step)
@@ -198,7 +203,7 @@ class PortfolioRun:
         if verdict is None:
             verdict = self._make_open_verdict()
         parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
-        work = self.spent + self.written + self.wasted
+        work = self.spent + self.written + sum(self.wasted.values())
         hint = self.hinting.line(verdict)
         return Report(
             verdict,
@@ -405,6 +410,10 @@ class PortfolioRun:
         made = self.made.get(step.encoding)
         if made is not None:
             return made
+        # Each family has the whole budget to waste: a step with too many typed cases may be easy untyped.
+        family = family_of(step.encoding)
+        if self.wasted[family] > self.tools.plan.portfolio.total:
+            return _Encoded()
         attempt = Attempt(step.name, step.encoding)
         if announce:
             self.progress(Started(attempt), ENCODER_TIMEOUT_S)
@@ -420,7 +429,10 @@ class PortfolioRun:
         except Exception as problem:
             cause, note = _encoder_failure(problem)
             made = _Encoded((), note, cause)
-            self.wasted += problem.written / _CHARS_PER_SECOND if isinstance(problem, NotApplicable) else 0
+            if isinstance(problem, NotApplicable):
+                self.wasted[family] += problem.written / _CHARS_PER_SECOND
+            elif cause is Cause.MEMORY:
+                self.wasted[family] += _OUT_OF_MEMORY_SECONDS
         finally:
             self.encode_seconds += time.process_time() - started
         self.made[step.encoding] = made
