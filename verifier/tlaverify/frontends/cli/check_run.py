@@ -104,6 +104,7 @@ def run_checks(
             run = confirmed_by_tlapm(run, project, options)
         project = replace(project, diagnostics=run.diagnostics)
         hints = advice.lines(run, project, options, pool) if readers and proofs is not None else []
+        run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
         if readers and not (
             run.interrupted or project.unreadable or project.unmatched or files or only == "models"
         ):
