@@ -92,6 +92,16 @@ def test_explain_names_the_theorem_with_the_proof(capsys: Output) -> None:
     assert json.loads(capsys.readouterr().out)["links"] == {"X!T": "X_proofs!U"}
 
 
+def test_explain_names_a_missing_premise_before_the_citation_that_gives_it(capsys: Output) -> None:
+    write(
+        M="EXTENDS Integers, FiniteSets, FiniteSetTheorems CONSTANT S ASSUME Few == IsFiniteSet(S)\n"
+        "THEOREM T == ASSUME NEW s \\in SUBSET S PROVE Cardinality(s) <= Cardinality(S) BY FS_Subset"
+    )
+    assert verify("explain", "M!T") == 11
+    said = capsys.readouterr().out
+    assert said.index("not proved") < said.index("needs IsFiniteSet(S)") < said.index("add: Few")
+
+
 def test_a_second_link_does_not_hide_an_assumption() -> None:
     write(
         X="CONSTANT c THEOREM T == c",

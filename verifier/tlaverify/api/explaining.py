@@ -109,14 +109,12 @@ def explain_project(
                 findings.settled(obligation, result, None if result.proved else explainer.claim(obligation))
                 continue
             findings.failed(obligation)
-            findings.status("trying the nearest citations")
-            if quick := explainer.quickly(obligation, result) if quick_citations else None:
-                findings.citation(quick)
-            premises = (
-                explainer.premises(obligation) if not quick and isinstance(result.verdict, Unknown) else None
-            )
-            if premises is not None:
+            findings.status("checking the premises of the cited lemmas")
+            if premises := explainer.premises(obligation) if isinstance(result.verdict, Unknown) else None:
                 findings.citation(premises)
+            findings.status("trying the nearest citations")
+            if quick := explainer.quickly(obligation, result) if quick_citations or premises else None:
+                findings.citation(quick)
             findings.status("looking for a counterexample")
             explanations.append(
                 replace(explainer.refuted(obligation, result), missing=quick, premises=premises)

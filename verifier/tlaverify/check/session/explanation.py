@@ -176,15 +176,13 @@ class Explainer:
             options = replace(self._options, fail_fast=False)
             return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
-        obligation, counterexample, proved = (
-            one.obligation,
-            one.counterexample,
-            self._trials(0.5 if one.premises else 4),
-        )
-        if one.missing is None and may_be_missing(obligation, counterexample):
-            one = replace(one, missing=missing_citations(obligation, proved, self._standing))
-        if one.missing is None and counterexample is None:
-            one = replace(one, stuttering=left_out_stuttering(obligation, proved))
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
+        # A missing premise is the cause, and the nearest citations for it have been tried.
+        if one.missing is None and one.premises is None:
+            if may_be_missing(obligation, counterexample):
+                one = replace(one, missing=missing_citations(obligation, proved, self._standing))
+            if one.missing is None and counterexample is None:
+                one = replace(one, stuttering=left_out_stuttering(obligation, proved))
         if counterexample is None or one.missing or (one.reading is not None and one.reading.forgotten):
             return one
         condition = find_condition(
