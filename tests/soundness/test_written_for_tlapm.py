@@ -84,6 +84,16 @@ def test_link(stated: str, proved: str, code: int) -> None:
     assert verify("explain", "X.tla") == code
 
 
+@pytest.mark.parametrize(
+    ("first", "second", "code"),
+    [("OBVIOUS", "BY FALSE", 0), ("BY FALSE", "OBVIOUS", 11), ("<1> QED OMITTED", "OBVIOUS", 0)],
+)
+def test_the_first_complete_proof_counts(first: str, second: str, code: int) -> None:
+    theorem = "THEOREM T == 1 # 2"
+    write(X=theorem, X_proofs=f"{theorem} {first}", X_proofs2=f"{theorem} {second}")
+    assert [verify("check", "X.tla") for _ in ("cold", "cached")] == [code, code]
+
+
 def test_explain_names_the_theorem_with_the_proof(capsys: Output) -> None:
     write(X="THEOREM T == 1 # 2", X_proofs="THEOREM U == 1 # 2 OBVIOUS")
     assert verify("explain", "X!T") == 0
