@@ -356,3 +356,14 @@ def test_enabled_around_an_instance_that_was_written_out(load: Load) -> None:
 )
 def test_an_instance_in_the_with_of_an_instance(load: Load, outer: str) -> None:
     load(outer, In="CONSTANT c\nd == c", Inmost="CONSTANT k\nd == <<k>>")
+
+
+def test_nested_instances_share_their_equal_assumptions(load: Load) -> None:
+    twice = "CONSTANT c\nLOCAL A == INSTANCE {0}\nLOCAL B == INSTANCE {0}"
+    levels = {f"L{n + 1}": twice.format(f"L{n}") for n in range(6)}
+    program = load(
+        "I == INSTANCE L6 WITH c <- {1}\nJ == INSTANCE L6 WITH c <- {2}",
+        L0="CONSTANT c\nASSUME c # {}\nASSUME \\A e \\in c : e = e",
+        **levels,
+    )
+    assert len(program.main.instantiated_assumes) == 4

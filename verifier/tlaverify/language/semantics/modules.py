@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -144,7 +144,7 @@ class _Module:
         self.constants: dict[Symbol, None] = {}
         self.variables: dict[Symbol, None] = {}
         self.assumes: list[FactEntry] = []
-        self.instantiated_assumes: dict[int, FactEntry] = {}
+        self.instantiated_assumes: dict[Hashable, FactEntry] = {}
         self.at_line: dict[tuple[int, bool], int] = {}
         self.built_in: ModuleInfo | None = None
         self.in_let: set[str] = set()
@@ -239,7 +239,7 @@ class _Module:
             self.variables[symbol] = None
         known = {id(a) for a in self.assumes}
         self.assumes.extend(a for a in info.assumes if id(a) not in known)
-        self.instantiated_assumes.update((id(fact), fact) for fact in info.instantiated_assumes)
+        self._add_instantiated(info.instantiated_assumes)
         for other in (*info.all_extends, name):
             self.all_extends[other] = None
         scope = scope.bind_all(added)
@@ -414,7 +414,7 @@ class _Module:
     def _instance(self, unit: ast.InstanceDef, scope: Scope) -> tuple[Scope, Unit]:
         scope = self._with_module(self._known(unit.module, unit.span, scope), scope)
         new, added, assumes = instantiate(self.elab, unit, scope)
-        self.instantiated_assumes.update((id(fact), fact) for fact in assumes)
+        self._add_instantiated(assumes)
         if unit.local:
             self.local.update(name for name in added if name not in scope.names)
             self.before_local = {n: scope.names[n] for n in added if n in scope.names} | self.before_local
@@ -422,6 +422,10 @@ class _Module:
         return new, InstanceUnit(
             entry if isinstance(entry, InstanceEntry) else None, unit.module, scope.place(unit.span)
         )
+
+    def _add_instantiated(self, assumes: Iterable[FactEntry]) -> None:
+        """Keep one of equal copies, or their number doubles with each module that has two instances."""
+        self.instantiated_assumes.update(((a.place, a.statement, a.arities), a) for a in assumes)
 
     def _nested(self, unit: ast.Module, scope: Scope) -> tuple[Scope, Unit]:
         key = f"MODULE {unit.name}"
