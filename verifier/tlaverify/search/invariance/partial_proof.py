@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cache
 
 from tlaverify.check.proofs.draft import OpenLeaf, replaced
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.kernel.term import Term
+from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.invariance.checked import check_module
@@ -69,11 +71,21 @@ def _drop_unproved_lemmas(proof: InvariantProof) -> InvariantProof:
 
     The others are guesses.  If one is false, no lemma that the user adds can make the invariant inductive.
     """
-    while True:
-        unproved = {key.conjunct for key in proof.graph.list_open_cells()}
-        unproved -= {proof.target.name, proof.types.name}
-        kept = [lemma.formula for lemma in proof.lemmas.values() if lemma.name not in unproved]
-        if len(kept) == len(proof.lemmas):
+    guesses = tuple(lemma.formula for lemma in proof.lemmas.values())
+
+    @cache
+    def attempt(lemmas: tuple[Term, ...]) -> InvariantProof:
+        if lemmas == guesses:
             return proof
-        proof = proof.model.propose_predicates(proof.problem, kept)
-        _attempt_all_cells(proof)
+        smaller = proof.model.propose_predicates(proof.problem, lemmas)
+        _attempt_all_cells(smaller)
+        return smaller
+
+    def list_unproved(lemmas: list[Term]) -> list[Term]:
+        attempted = attempt(tuple(lemmas))
+        unproved = {key.conjunct for key in attempted.graph.list_open_cells()}
+        unproved -= {attempted.target.name, attempted.types.name}
+        rows = zip(lemmas, attempted.lemmas.values(), strict=True)
+        return [lemma for lemma, row in rows if row.name in unproved]
+
+    return attempt(tuple(houdini(dict.fromkeys(guesses), list_unproved)))
