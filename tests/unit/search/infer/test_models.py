@@ -319,3 +319,26 @@ def test_a_configuration_that_lacks_a_constant(folder: Path, capsys: pytest.Capt
     said = " ".join(capsys.readouterr().out.split())
     assert "NobodyAlone is true in the first 500 states of a small instance" in said
     assert "was not explored: the constant Unused has no value" in said
+
+
+@pytest.mark.parametrize("flags", [(), ("--write",)])
+def test_an_assumption_of_an_instance_is_reported_with_its_place(
+    folder: Path, capsys: pytest.CaptureFixture[str], flags: tuple[str, ...]
+) -> None:
+    files = {
+        "Abs.tla": "---- MODULE Abs ----\nEXTENDS Integers\nCONSTANT N\nASSUME N > 5\n====\n",
+        "Count.tla": """---- MODULE Count ----
+EXTENDS Integers
+CONSTANT K
+A == INSTANCE Abs WITH N <- K
+VARIABLE x
+Spec == x = 0 /\\ [][x < K /\\ x' = x + 1]_x
+Inv == K > 5 \\/ x < 0
+====
+""",
+        "Count.cfg": "SPECIFICATION Spec\nCONSTANT K = 7\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n",
+    }
+    for name, text in files.items():
+        (folder / name).write_text(text, encoding="utf-8")
+    assert run(["infer", "Count.tla", "--jobs", "1", *flags]) == 0
+    assert "5 < K  [Abs.tla:4]" in capsys.readouterr().out

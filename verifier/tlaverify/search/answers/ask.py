@@ -38,6 +38,7 @@ from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.constants import ModelConstants, Strength
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.premises.model_assumptions import locate_instantiated_assumptions
 from tlaverify.search.infer.problem.additions import Additions, add_assumptions, open_module
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
@@ -313,6 +314,8 @@ class InvariantSearch:
                 using=key,
             )
             system = in_module(self.subject.system, module)
+            if from_model:
+                additions = replace(additions, places=locate_instantiated_assumptions(system.module))
             self._systems[key] = (
                 (system, additions)
                 if model is None

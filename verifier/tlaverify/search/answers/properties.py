@@ -22,6 +22,7 @@ from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.constants import Strength
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.premises.model_assumptions import locate_instantiated_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.question import SafetyGoal
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
@@ -261,7 +262,8 @@ class PropertySearch:
             self.invariants.checker,
         )
         stated = list(problem.list_assumptions(unused))
-        stated += [(plan.origin, f) for f in plan.assumed if all(f != g for _, g in stated)]
+        places = locate_instantiated_assumptions(system.module)
+        stated += [(places.get(f, plan.origin), f) for f in plan.assumed if all(f != g for _, g in stated)]
         temporal = PropertyOutcome(parts, plan=plan, checked=checked)
         attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
         if checked.unproved:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import combinations, islice, product
+from pathlib import Path
 
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
@@ -103,6 +104,12 @@ def list_instantiated_assumptions(module: ModuleInfo) -> dict[Term, FactEntry]:
         for formula, fact in found.items()
         if all(map(is_in_scope, symbols_in(formula))) and not variables_in(formula, module.definitions)
     }
+
+
+def locate_instantiated_assumptions(module: ModuleInfo) -> dict[Term, str]:
+    """The place of each ASSUME of an instantiated module, such as ``Abs.tla:4``."""
+    facts = list_instantiated_assumptions(module)
+    return {formula: f"{Path(fact.place.path).name}:{fact.place.line}" for formula, fact in facts.items()}
 
 
 def state_nonempty(set_: Term) -> Term:

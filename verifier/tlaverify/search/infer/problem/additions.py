@@ -32,12 +32,14 @@ class Additions:
     assumed  for each added assumption, its name and its origin: ``--assume`` or a TLC configuration.
     hints    the added predicates.
     extends  the standard modules that the additions need.
+    places   for the formulas that an instantiated module assumes, the places of their ASSUMEs.
     """
 
     module: str = ""
     assumed: Mapping[str, str] = field(default_factory=dict)
     hints: tuple[Term, ...] = ()
     extends: tuple[str, ...] = ()
+    places: Mapping[Term, str] = field(default_factory=dict)
 
 
 def open_module(

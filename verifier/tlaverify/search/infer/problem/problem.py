@@ -51,12 +51,15 @@ class Problem:
     def list_assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
         """The assumptions that a proof may use, except ``unused``, each with its name or origin.
 
-        The origin is ``--assume`` or a file such as ``Queue.cfg``.  The name is empty for an unnamed ASSUME.
+        The origin is ``--assume``, a file such as ``Queue.cfg``, or the place of an ASSUME of an instantiated
+        module.  The name is empty for an unnamed ASSUME.
         """
+        from_model = self.from_model
         for fact in self.system.assumptions:
             name, statement = fact.hypothesis.name, fact.hypothesis.statement
             if isinstance(statement, Term) and statement not in unused:
-                yield self.additions.assumed.get(name, name), statement
+                place = self.additions.places.get(statement) if statement in from_model else None
+                yield place or self.additions.assumed.get(name, name), statement
 
     @property
     def from_model(self) -> tuple[Term, ...]:
