@@ -22,7 +22,8 @@ def proved_line(obligation: Obligation) -> str:
     if obligation.kind != LINK:
         return f"{obligation.id}: proved"
     (proof,) = obligation.rests_on
-    return f"{obligation.id}: its proof is that of {proof.fact} ({shown_path(proof.place.path)}:{proof.place.line})"
+    where = f"{shown_path(proof.place.path)}:{proof.place.line}"
+    return f"{obligation.id}: its proof is that of {proof.fact} ({where})"
 
 
 def heading(obligation: Obligation) -> list[str]:
