@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.explanation import Explainer, Explanation
 from tlaverify.check.session.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -82,7 +83,7 @@ def explain(module: Module, selector: str, *, job: Job | None = None) -> Explain
     ``selector`` is as for ``check``. A cancelled job returns the explanations that were found so far.
     """
     job = job or Job()
-    project = job.project(module, selector)
+    project = add_cited(job.project(module, selector))
     result = ExplainResult(project)
     with job.workers(replace(job.options, refuter="")) as pool:
         result = explain_project(project, job.options, pool, Findings(job.report))
@@ -94,6 +95,7 @@ def explain_project(
 ) -> ExplainResult:
     """Like ``explain``, for any number of modules. After Ctrl-C, the result is partial.
 
+    project          with the theorems that it cites, and its links (``add_cited``).
     quick_citations  whether to try the nearest citations before the search for a counterexample.
     """
     explainer, chosen = Explainer(project, replace(options, refuter=""), pool), project.obligations
@@ -107,14 +109,12 @@ def explain_project(
                 findings.settled(obligation, result, None if result.proved else explainer.claim(obligation))
                 continue
             findings.failed(obligation)
-            findings.status("trying the nearest citations")
-            if quick := explainer.quickly(obligation, result) if quick_citations else None:
-                findings.citation(quick)
-            premises = (
-                explainer.premises(obligation) if not quick and isinstance(result.verdict, Unknown) else None
-            )
-            if premises is not None:
+            findings.status("checking the premises of the cited lemmas")
+            if premises := explainer.premises(obligation) if isinstance(result.verdict, Unknown) else None:
                 findings.citation(premises)
+            findings.status("trying the nearest citations")
+            if quick := explainer.quickly(obligation, result) if quick_citations or premises else None:
+                findings.citation(quick)
             findings.status("looking for a counterexample")
             explanations.append(
                 replace(explainer.refuted(obligation, result), missing=quick, premises=premises)

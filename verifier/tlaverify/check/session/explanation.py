@@ -55,6 +55,7 @@ class Explanation:
 class Explainer:
     """Explains the unproved obligations of a project, one at a time.
 
+    project  with the theorems that it cites (``add_cited``).
     options  for proving obligations.  They have no refuter, because a wider search for counterexamples
              follows.
     """
@@ -142,7 +143,6 @@ class Explainer:
 
     def run_dependencies(self, results: Sequence[Result]) -> Run:
         """A run over the theorems on which the selected ones depend; ``results`` are known already."""
-        from tlaverify.check.session.cited import add_cited
         from tlaverify.check.session.run import run_project
 
         by_id = {r.id: r for r in results}
@@ -156,7 +156,7 @@ class Explainer:
             )
             for m in self._project.modules
         )
-        project = add_cited(replace(self._project, modules=modules))
+        project = replace(self._project, modules=modules)
         return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
 
     def _trials(self, share: float) -> Trials:
@@ -176,15 +176,13 @@ class Explainer:
             options = replace(self._options, fail_fast=False)
             return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
-        obligation, counterexample, proved = (
-            one.obligation,
-            one.counterexample,
-            self._trials(0.5 if one.premises else 4),
-        )
-        if one.missing is None and may_be_missing(obligation, counterexample):
-            one = replace(one, missing=missing_citations(obligation, proved, self._standing))
-        if one.missing is None and counterexample is None:
-            one = replace(one, stuttering=left_out_stuttering(obligation, proved))
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
+        # A missing premise is the cause, and the nearest citations for it have been tried.
+        if one.missing is None and one.premises is None:
+            if may_be_missing(obligation, counterexample):
+                one = replace(one, missing=missing_citations(obligation, proved, self._standing))
+            if one.missing is None and counterexample is None:
+                one = replace(one, stuttering=left_out_stuttering(obligation, proved))
         if counterexample is None or one.missing or (one.reading is not None and one.reading.forgotten):
             return one
         condition = find_condition(
