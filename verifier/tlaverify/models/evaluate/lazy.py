@@ -272,6 +272,12 @@ class Product(_Fields):
     def sets(self) -> Mapping[Value, Value]:
         return dict(enumerate(self.factors, 1))
 
+    def each(self, work: Work) -> Iterable[Value]:
+        if self.size() == 0:
+            return ()
+        self.limit(work)
+        return product(*(compare.each(factor, work) for factor in self.factors))  # its rows are the tuples
+
     def map(self, change: Callable[[Value], Value]) -> LazySet:
         return Product(tuple(map(change, self.factors)))
 

@@ -28,6 +28,33 @@ _MISSES_PER_REVIEW: Final = 4_000
 _LOOKUPS_PER_MISS: Final = 2
 """Tracked code is about this much slower than ordinary code."""
 _LOOKUPS_PER_TRANSITION: Final = 4
+_LOOKUPS_PER_TRIAL: Final = 30_000
+"""Several waves, because a wave mostly repeats the values of earlier ones."""
+_TRIALS_SKIPPED: Final = 8
+_MIN_HIT_RATE: Final = 0.02
+"""A lookup and an entry cost about a tenth of a short invariant.  The margin is for costly invariants."""
+
+
+class _CacheUse:
+    """Turns a cache off for a while if it hardly ever hits, as when an invariant reads a history."""
+
+    def __init__(self) -> None:
+        self._lookups = self._hits = self._to_skip = 0
+
+    def is_worthwhile(self, lookups: int) -> bool:
+        """Whether to use the cache for the next so many lookups."""
+        if self._lookups >= _LOOKUPS_PER_TRIAL:
+            if self._hits < _MIN_HIT_RATE * self._lookups:
+                self._to_skip = _TRIALS_SKIPPED * _LOOKUPS_PER_TRIAL
+            self._lookups = self._hits = 0
+        if self._to_skip > 0:
+            self._to_skip -= lookups
+            return False
+        self._lookups += lookups
+        return True
+
+    def count_hits(self, hits: int) -> None:
+        self._hits += hits
 
 
 class CachedTerm:
@@ -51,6 +78,7 @@ class CachedTerm:
         self._is_step, self._split = bool(reads.after), invariant and not reads.after
         self._on_stuttering = is_builtin(term, "[]_") if is_builtin_of(term, ("[]_", "<<>>_")) else None
         self._by_variables: dict[object, Any] = {}
+        self._cache_use = _CacheUse()
         self._true_steps: set[tuple[int, int]] = set()
         self._by_cells: list[tuple[Tree, GroundCode]] = []
         self._trackable = formula and instance.is_trackable(term)
@@ -62,12 +90,17 @@ class CachedTerm:
     def holds_in_all(self, keys: Iterable[int]) -> bool:
         """Whether a state predicate is true for all keys.  It must not read the level."""
         known = self._by_variables
-        new = [key for key in dict.fromkeys(map(self._now.mask.__and__, keys)) if not known.get(key)]
+        new = list(dict.fromkeys(map(self._now.mask.__and__, keys)))
+        uses_cache = self._cache_use.is_worthwhile(len(new))
+        if uses_cache:
+            distinct, new = len(new), [key for key in new if not known.get(key)]
+            self._cache_use.count_hits(distinct - len(new))
         if not (self._from_cells(new) if self._by_cells else self._holds_plainly(new)):
             return all(map(self._of_state, new, new))
         if len(known) >= _MAX_CACHED + self._space.formula_room:
             known.clear()
-        known.update(dict.fromkeys(new, True))
+        if uses_cache:
+            known.update(dict.fromkeys(new, True))
         return True
 
     def holds_on_all(self, steps: Iterable[tuple[int, int]], changing: Projection | None = None) -> bool:
@@ -91,7 +124,9 @@ class CachedTerm:
             return False
         self._space.instance.count_calls(self._function, len(keys))
         try:
-            return all(map(self._function, self._space.layout.states(keys), *map(repeat, self._arguments)))
+            return all(
+                map(self._function, self._space.layout.states(keys, self._now), *map(repeat, self._arguments))
+            )
         except FAILURES:
             return False
 

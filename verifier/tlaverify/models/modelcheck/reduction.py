@@ -11,6 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
+from itertools import count
 from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
@@ -25,6 +26,8 @@ from tlaverify.models.systems.unfold import components
 
 _MAX_GROUP_SIZE: Final = 1_000
 """Each new value gets a signature for every permutation, and a symmetric state keeps all of them."""
+_CALLS_PER_CHARGE: Final = 16
+"""A charge for each state would take a sixth of the time of its representative."""
 
 
 def without_large_symmetry(model: FiniteModel) -> FiniteModel:
@@ -85,8 +88,11 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
         parts = [part for part, variable in zip(layout.variables, variables, strict=True) if variable in seen]
         return Orbits(group, [*parts, *(cell for _, cell in computed)])
 
+    calls = count(1)
+
     def representative(key: int) -> int:
-        charge(Operation.TRANSITION, len(group) + len(seen))
+        if not next(calls) % _CALLS_PER_CHARGE:
+            charge(Operation.TRANSITION, _CALLS_PER_CHARGE * (len(group) + len(seen)))
         visible_key = viewed(key) if computed else key & visible.mask
         return orbits().representative(visible_key)
 

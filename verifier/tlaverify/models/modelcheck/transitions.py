@@ -39,6 +39,7 @@ _MAX_MISS_RATE: Final = 0.5
 _USELESS_MISS_RATE: Final = 0.85
 """Storing a result costs about a sixth of computing it."""
 _STATES_WITHOUT_STORING: Final = 30_000
+"""After each further trial in vain, the pause is twice as long."""
 _MAX_CACHED: Final = 4096
 _GUARD_SHARE: Final = 0.25
 """Most ground actions of a joined case stop at their guard, which counts as this share of a call.
@@ -55,6 +56,7 @@ class _Action:
     depends    the cells that determine its steps.
     trackable  whether the cache by cells is still to be tried.
     stores     whether its results are kept now.
+    pause      the number of states for which it keeps none.
     joined     whether its cases that read the same cells have been joined.
     states, misses  counted since it has its present ``cases``.
     """
@@ -67,6 +69,7 @@ class _Action:
     trackable: bool
     cases: list[_Case] = field(default_factory=list)
     stores: bool = True
+    pause: int = 0
     joined: bool = False
     states: int = 0
     misses: int = 0
@@ -272,9 +275,14 @@ class CachedTransitions:
 
     def _review_storing(self, action: _Action) -> None:
         """An action that seldom hits, like that of a counter, keeps no results for a while."""
-        if action.stores or action.states >= _STATES_WITHOUT_STORING:
-            action.stores = not action.stores or action.misses < _USELESS_MISS_RATE * action.states
-            action.states = action.misses = 0
+        if action.stores:
+            action.stores = action.misses < _USELESS_MISS_RATE * action.states
+            action.pause = 0 if action.stores else max(_STATES_WITHOUT_STORING, 2 * action.pause)
+        elif action.states >= action.pause:
+            action.stores = True
+        else:
+            return
+        action.states = action.misses = 0
 
     def _review_tracking(self, action: _Action) -> None:
         if not action.joined and action.misses > 2 * self._space.cells_from:

@@ -4,7 +4,7 @@ Each distinct value of a cell is stored once and has a *code*.  A state's *key* 
 mask selects some cells, and a step is the exclusive or of two keys.  Different states have different keys.
 
 The first state decides which functions are split into cells.  A later value with another domain is stored as
-a whole, in a spare cell.  A field that is full gets the next free bit, which is 0 in all earlier keys.  So
+a whole, in a spare cell.  A field that is full gets further bits, which are 0 in all earlier keys.  So
 keys are short and stay valid, but **masks grow**: never keep one while a value may be encoded.
 
 Source: G. Holzmann, "State compression in SPIN" (1997).
@@ -12,6 +12,7 @@ Source: G. Holzmann, "State compression in SPIN" (1997).
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import repeat
@@ -28,6 +29,15 @@ _MAX_CELLS: Final = 128
 """The number of cells into which one variable may be split."""
 _MAX_DEPTH: Final = 4
 _RECENT_FUNCTIONS: Final = 1024
+_LARGE_CELL_BITS: Final = 13
+"""A cell with more values than these bits can count, such as a history, tells most states apart.
+
+Measured on such a model: with its own counter, a lookup takes 1.1 to 1.6 probes instead of 3 to 6, which
+saves 9 % of the time.
+"""
+_HASH_BITS: Final = sys.hash_info.modulus.bit_length()
+_COUNTER_BITS: Final = 24
+"""Enough for a table of values that fits into the memory.  Beyond that, the cell grows bit by bit again."""
 
 
 @dataclass(slots=True, eq=False)
@@ -58,13 +68,15 @@ class StatePart:
 class StateCell(StatePart):
     """A part that is not split.  Its first value has the code 0.  Its name is the same in every run."""
 
-    __slots__ = ("index", "name", "newest")
+    __slots__ = ("counter", "index", "name", "newest")
 
     def __init__(self, layout: StateLayout, name: str, domains: CellSet = 0) -> None:
         self.index, self.name = len(layout.cells), name
         self.field, self.domains = layout.projections[1 << self.index], layout.projections[domains]
         self.values, self.codes, self.entries = _Values(layout, self), _Codes(layout, self), {}
         self.newest = 0
+        self.counter = 0
+        """The bits of the field in which new codes are counted."""
         layout.cells.append(self)
 
 
@@ -148,6 +160,7 @@ class StateLayout:
 
     def __init__(self, note: Callable[[Value], None]) -> None:
         self._note, self._width = note, 0
+        self._has_large_cell = False
         self._fields: list[tuple[dict[int, Any], Projection]] = []
         self._wanted: dict[tuple[int, ...], Projection] = {}
         self.cells: Final[list[StateCell]] = []
@@ -185,9 +198,9 @@ class StateLayout:
 
     def add_new(self, cell: StateCell, value: Any) -> int:
         """Like ``add``, for a value that has no code.  Each lookup would hash a long sequence again."""
-        code, mask = 0, cell.field.mask
-        if cell.values:  # count up within the bits of the mask
-            code = (cell.newest | ~mask) + 1 & mask or self._widen(cell)
+        code, counter = 0, cell.counter
+        if cell.values:  # count up within the bits of the counter
+            code = (cell.newest | ~counter) + 1 & counter or self._make_room(cell)
         if not cell.domains.cells:
             self._note(value)
         if type(value) in (frozenset, tuple, Function):
@@ -199,14 +212,29 @@ class StateLayout:
             self._journal.append((cell, value))
         return code
 
-    def _widen(self, cell: StateCell) -> int:
-        bit = 1 << self._width
-        self._width += 1
+    def _make_room(self, cell: StateCell) -> int:
+        """Give a full cell more bits.  Returns its next code."""
+        if self._has_large_cell or cell.counter.bit_count() < _LARGE_CELL_BITS:
+            code = self._widen(cell, 1)
+            cell.counter |= code
+            return code
+        # A dictionary finds an integer by the low bits of its hash, but those of a key belong to small cells.
+        # The hash is the key modulo 2^61 - 1.  So the first large cell counts on from a multiple of 61.
+        self._has_large_cell = True
+        self._width += -self._width % _HASH_BITS
+        code = 1 << self._width
+        cell.counter = self._widen(cell, _COUNTER_BITS)
+        return code
+
+    def _widen(self, cell: StateCell, count: int) -> int:
+        """Add so many bits to the cell's field, and return them."""
+        bits = (1 << count) - 1 << self._width
+        self._width += count
         for projection in (*self.projections.values(), *self._wanted.values()):
             if projection.cells & cell.field.cells and projection is not cell.field:
-                projection.mask |= bit
-        cell.field.mask |= bit  # last, so that after Ctrl-C no code has a bit that some mask lacks
-        return bit
+                projection.mask |= bits
+        cell.field.mask |= bits  # last, so that after Ctrl-C no code has a bit that some mask lacks
+        return bits
 
     def key(self, state: tuple[Value, ...]) -> int:
         if not self.variables:
@@ -220,10 +248,15 @@ class StateLayout:
     def state(self, key: int) -> tuple[Value, ...]:
         return tuple([values[key & field.mask] for values, field in self._fields])
 
-    def states(self, keys: Sequence[int]) -> Iterator[tuple[Value, ...]]:
-        """The states of many keys.  Decoding them variable by variable needs no Python call for each."""
-        columns = (map(values.__getitem__, map(field.mask.__and__, keys)) for values, field in self._fields)
-        return zip(*columns, strict=True) if self._fields else repeat((), len(keys))
+    def states(self, keys: Sequence[int], read: Projection) -> Iterator[tuple[Value, ...]]:
+        """The states of keys whose cells are 0 outside ``read``.  This needs no Python call for each."""
+        columns = [
+            map(values.__getitem__, map(field.mask.__and__, keys))
+            if field.cells & read.cells
+            else repeat(values[0], len(keys))
+            for values, field in self._fields
+        ]
+        return zip(*columns, strict=True) if columns else repeat((), len(keys))
 
     def _split(self, value: Value, name: str, domains: CellSet, room: int) -> StatePart:
         cell = StateCell(self, name, domains)
