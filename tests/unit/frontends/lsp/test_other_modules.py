@@ -98,6 +98,16 @@ STATED = "---- MODULE X ----\nTHEOREM T == 1 # 2\nTHEOREM U == 2 # 1\n====\n"
 PROOFS = "---- MODULE X_proofs ----\nEXTENDS X\nTHEOREM T BY U\nTHEOREM U OBVIOUS\n====\n"
 
 
+def await_marks(editor: Editor, uri: str, statuses: list[str]) -> None:
+    editor.until(
+        lambda message: (
+            message.get("method") == "tlaplus/tlaps/proofStepMarkers"
+            and message["params"][0] == uri
+            and [mark["status"] for mark in message["params"][1]] == statuses
+        )
+    )
+
+
 def test_a_theorem_has_the_mark_of_its_proof_in_another_module(
     edit: Callable[[], Editor], tmp_path: Path
 ) -> None:
@@ -107,18 +117,27 @@ def test_a_theorem_has_the_mark_of_its_proof_in_another_module(
     stated = editor.open(tmp_path / "X.tla", STATED)
     editor.diagnostics(stated, lambda found: any("not checked" in d["message"] for d in found))
     proofs = editor.open(tmp_path / "X_proofs.tla", PROOFS)
-
-    def await_marks(uri: str, statuses: list[str]) -> None:
-        editor.until(
-            lambda message: (
-                message.get("method") == "tlaplus/tlaps/proofStepMarkers"
-                and message["params"][0] == uri
-                and [mark["status"] for mark in message["params"][1]] == statuses
-            )
-        )
-
-    await_marks(proofs, ["pending", "pending"])
+    await_marks(editor, proofs, ["pending", "pending"])
     editor.check(proofs, 1)
-    await_marks(stated, ["proved", "proved"])
+    await_marks(editor, stated, ["proved", "proved"])
     editor.change(proofs, PROOFS.replace("U OBVIOUS", "V == 2 # 3 OBVIOUS"), 2)
-    await_marks(stated, ["omitted", "missing"])
+    await_marks(editor, stated, ["omitted", "missing"])
+
+
+def test_a_theorem_loses_its_mark_when_the_proof_of_its_lemma_goes(
+    edit: Callable[[], Editor], tmp_path: Path
+) -> None:
+    citing = "---- MODULE Main ----\nEXTENDS X\nTHEOREM M == 2 # 1 /\\ 3 # 1 BY U\n====\n"
+    for name, text in (("X", STATED), ("X_proofs", PROOFS), ("Main", citing)):
+        (tmp_path / f"{name}.tla").write_text(text, encoding="utf-8")
+    editor = edit()
+    proofs = editor.open(tmp_path / "X_proofs.tla", PROOFS)
+    await_marks(editor, proofs, ["pending", "pending"])
+    editor.check(proofs, 1)
+    await_marks(editor, proofs, ["proved", "proved"])
+    main = editor.open(tmp_path / "Main.tla", citing)
+    await_marks(editor, main, ["pending"])
+    editor.check(main, 1)
+    await_marks(editor, main, ["proved"])
+    editor.change(proofs, PROOFS.replace("U OBVIOUS", "U OMITTED"), 2)
+    await_marks(editor, main, ["omitted"])

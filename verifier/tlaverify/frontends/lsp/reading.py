@@ -122,7 +122,7 @@ class ModuleReader:
                 renamed: Renamed = {}
             elif last.snapshot is not snapshot:
                 renamed = find_renamed_obligations(last.snapshot, last.renamed, snapshot)
-            elif self._stale or _lacks_a_proof(snapshot):  # a link depends on files outside the snapshot
+            elif self._stale or _depends_on_a_link(last):
                 renamed = last.renamed
             else:
                 self._last[path] = replace(last, text=text, version=version)
@@ -180,9 +180,16 @@ class ModuleReader:
         return tuple(cited), {o.step: o for o in project.obligations if o.kind == LINK}
 
 
-def _lacks_a_proof(snapshot: Snapshot) -> bool:
-    """Whether the module has a theorem without any proof."""
-    return any(o.omitted and o.step == name for name, t in snapshot.theorems.items() for o in t.obligations)
+def _depends_on_a_link(read: ReadText) -> bool:
+    """Whether a theorem of the module, or one that it cites, has a link or could get one.
+
+    A link leads to a file outside the snapshot, so it can change although the snapshot is the same.
+    """
+    for name, own in read.snapshot.theorems.items():
+        if any(o.omitted and o.step == name for o in own.obligations):
+            return True
+    cited = (theorem for module in read.cited for theorem in module.known)
+    return any(t.omitted or any(o.kind == LINK for o in (*t.obligations, *t.results)) for t in cited)
 
 
 def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Result]) -> None:
