@@ -12,7 +12,7 @@ from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.encodings.smt import U
 from tlaverify.encodings.statement import MAX_TEXT, TooLong, text
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import Unknown
+from tlaverify.kernel.verdict import Proved, Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.solvers.schedule.options import Options
@@ -59,7 +59,7 @@ def test_definitions_that_use_one_another_twice(obligation: Obligation) -> None:
         encode(obligation, "typed-def")
 
 
-@pytest.mark.parametrize(("budget", "tried"), [(0.1, 3), (1.0, 6)])
+@pytest.mark.parametrize(("budget", "tried"), [(0.1, 4), (1.0, 7)])
 def test_failed_encodings_use_up_the_budget(obligation: Obligation, budget: float, tried: int) -> None:
     (result,) = run([obligation], Options(jobs=1, budget=budget)).results
     assert isinstance(result.verdict, Unknown)
@@ -67,3 +67,20 @@ def test_failed_encodings_use_up_the_budget(obligation: Obligation, budget: floa
     encodings = [attempt.encoding for attempt in result.attempts]
     assert len(encodings) == tried
     assert {"typed-def", "uninterpreted", "typed-split"} <= set(encodings)
+
+
+def test_a_numeric_goal_is_proved_beside_a_fact_that_is_too_large(tmp_path: Path) -> None:
+    name = "c" * 1200
+    lets = "\n".join(f"  a{n + 1} == <<a{n}, a{n}>>" for n in range(13))
+    path = tmp_path / "Parity.tla"
+    path.write_text(
+        f"---- MODULE Parity ----\nEXTENDS Integers\nCONSTANT F(_), {name}\n"
+        f"Large == LET a0 == {name}\n{lets}\n  IN F(a13)\n"
+        "THEOREM ASSUME Large PROVE \\A k \\in Nat : \\E m \\in Nat : k = 2*m \\/ k = 2*m + 1\n"
+        "BY DEF Large\n====\n",
+        encoding="utf-8",
+    )
+    program = load_module(path)
+    (theorem,) = obligations_of(program.main, program)
+    (result,) = run(theorem.obligations, Options(jobs=1)).results
+    assert isinstance(result.verdict, Proved)

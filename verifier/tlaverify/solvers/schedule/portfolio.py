@@ -61,6 +61,8 @@ class Portfolio:
 
 def family_of(encoding: str) -> str:
     """The encodings of a family write similar texts.  If one is too large, the others nearly always are."""
+    if encoding == "numeric":  # it leaves out most facts, so it is often small when the others are not
+        return encoding
     if encoding.endswith("-split"):
         return "split"
     return "untyped" if encoding.startswith(("untyped", "uninterpreted")) else "typed"
