@@ -23,7 +23,7 @@ from tlaverify.obligations.cite import cite, hide, stated
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
-from tlaverify.obligations.unused import Around, ModuleFact, imported_facts, with_fact
+from tlaverify.obligations.unused import Around, CitableFact, imported_facts, with_fact
 from tlaverify.obligations.visibility import formula_names, nameless_in_lets
 
 _TRUE = builtin("TRUE")
@@ -53,7 +53,7 @@ class _State:
     facts: tuple[ContextFact, ...] = ()
     visible: frozenset[Symbol] = frozenset()
     backends: frozenset[str] = frozenset()
-    around: tuple[ModuleFact, ...] = ()
+    around: tuple[CitableFact, ...] = ()
     before: tuple[ContextFact, ...] = ()
     formulas: frozenset[Symbol] = frozenset()
     lost: str = ""

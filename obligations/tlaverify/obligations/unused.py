@@ -21,7 +21,7 @@ _Statement = Term | Sequent
 
 
 @dataclass(frozen=True, eq=False)
-class ModuleFact:
+class CitableFact:
     """A theorem or an assumption, with the name that cites it."""
 
     entry: FactEntry
@@ -41,7 +41,7 @@ class ModuleFact:
 class Around:
     """The last ``MAX_FACTS`` facts that a module states before a proof."""
 
-    def __init__(self, facts: Sequence[ModuleFact]) -> None:
+    def __init__(self, facts: Sequence[CitableFact]) -> None:
         self._facts: Final = facts
         self._read: Final = _by_statement(fact for fact in facts if not fact.is_library_lemma)
         self._assumptions: Final = tuple(h for h in self._read.values() if h.is_assumption)
@@ -65,7 +65,7 @@ class Around:
         return tuple(_by_statement(self._facts).values())
 
 
-def _by_statement(facts: Iterable[ModuleFact]) -> dict[_Statement, Hypothesis]:
+def _by_statement(facts: Iterable[CitableFact]) -> dict[_Statement, Hypothesis]:
     return {fact.hypothesis.statement: fact.hypothesis for fact in facts}
 
 
@@ -78,12 +78,12 @@ def _without(facts: tuple[Hypothesis, ...], statements: Iterable[_Statement]) ->
 NO_FACTS = Around(())
 
 
-def imported_facts(module: ModuleInfo) -> tuple[ModuleFact, ...]:
+def imported_facts(module: ModuleInfo) -> tuple[CitableFact, ...]:
     """The last ``MAX_FACTS`` facts of extended and instantiated modules; those of the library come first."""
     return tuple(_imported_facts(module))[-MAX_FACTS:]
 
 
-def _imported_facts(module: ModuleInfo) -> Iterator[ModuleFact]:
+def _imported_facts(module: ModuleInfo) -> Iterator[CitableFact]:
     found: dict[int, FactEntry] = {}
     todo = list(module.scope.names.values())
     while todo:
@@ -94,9 +94,9 @@ def _imported_facts(module: ModuleInfo) -> Iterator[ModuleFact]:
             found[id(entry)] = entry
     for entry in sorted(found.values(), key=lambda e: not e.library):
         if (entry.assumed or entry.theorem) and (entry.module != module.name or "!" in entry.name):
-            yield ModuleFact(entry, entry.name)
+            yield CitableFact(entry, entry.name)
 
 
-def with_fact(facts: tuple[ModuleFact, ...], entry: FactEntry, name: str) -> tuple[ModuleFact, ...]:
+def with_fact(facts: tuple[CitableFact, ...], entry: FactEntry, name: str) -> tuple[CitableFact, ...]:
     """The last ``MAX_FACTS`` facts after one more theorem or assumption."""
-    return (*facts, ModuleFact(entry, name))[-MAX_FACTS:]
+    return (*facts, CitableFact(entry, name))[-MAX_FACTS:]

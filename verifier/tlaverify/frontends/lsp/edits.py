@@ -26,8 +26,8 @@ from tlaverify.frontends.lsp.arguments import line_of, path_of, uri_of
 from tlaverify.frontends.lsp.induction import induction_table
 from tlaverify.frontends.lsp.invariants import Surroundings, found_invariant, question_at
 from tlaverify.frontends.lsp.proposals import (
+    EditProposal,
     NothingFound,
-    Proposal,
     found_proof,
     propose_decomposition,
     shorter_proofs,
@@ -57,7 +57,7 @@ def register_edits(server: Server) -> None:
     def around() -> Surroundings:
         return Surroundings(server.checker.texts, server.checker.roots, server.checker.found_lemmas)
 
-    def invariant(state: ModuleState, theorem: ProofContext, line: int) -> Proposal | None:
+    def invariant(state: ModuleState, theorem: ProofContext, line: int) -> EditProposal | None:
         step = state.at(line)
         question = None if step is None else question_at(state, theorem, step)
         return None if question is None else found_invariant(state, question, around())
@@ -79,17 +79,17 @@ def register_edits(server: Server) -> None:
 
     @server.command(DECOMPOSE)
     async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:
-        def propose(state: ModuleState, theorem: ProofContext, line: int) -> Proposal | None:
+        def propose(state: ModuleState, theorem: ProofContext, line: int) -> EditProposal | None:
             step = open_step(state, theorem, line)
             return None if step is None else propose_decomposition(state, theorem, step.outline.id, title)
 
         await _propose(ls, uri_of(document), line_of(place), propose)
 
 
-_Propose = Callable[[ModuleState, "ProofContext", int], Proposal | None]
+_Propose = Callable[[ModuleState, "ProofContext", int], EditProposal | None]
 
 
-def _for_step(state: ModuleState, theorem: ProofContext, line: int, depth: int) -> Proposal | None:
+def _for_step(state: ModuleState, theorem: ProofContext, line: int, depth: int) -> EditProposal | None:
     step = open_step(state, theorem, line)
     return None if step is None else found_proof(state, theorem, step.outline.id, depth)
 
@@ -107,7 +107,7 @@ async def _propose(ls: Server, uri: str, line: int, propose: _Propose) -> None:
     _begin(ls, uri, state, proposal, range(place.line - 1, place.end_line))
 
 
-def _begin(ls: Server, uri: str, state: ModuleState, proposal: Proposal, lines: range) -> None:
+def _begin(ls: Server, uri: str, state: ModuleState, proposal: EditProposal, lines: range) -> None:
     """Start the proposal's work.  Its edit is dropped if these lines (from 0) change in the meantime."""
     read = text_of(state.text)
 

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.frontends.lsp.invariants import Surroundings
-from tlaverify.frontends.lsp.proposals import NothingFound, Proposal
+from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import ref
@@ -43,7 +43,7 @@ def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
 
 def induction_table(
     state: ModuleState, invariants: Sequence[str], around: Surroundings, cache: Path | None
-) -> Proposal:
+) -> EditProposal:
     """A proposal without an edit. It shows the table of ``verify inductive``, as text and as a page."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
@@ -60,4 +60,4 @@ def induction_table(
         lines = (*warnings, *table_text(table, _WIDTH, verbose=True), *next_step_lines(table, _WIDTH), "")
         raise NothingFound(summary(table), "\n".join(lines), table_page(table, result.diagnostics), "table")
 
-    return Proposal("Invariant checked", work)
+    return EditProposal("Invariant checked", work)

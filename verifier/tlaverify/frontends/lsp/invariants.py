@@ -14,7 +14,7 @@ from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.behaviour import behaviour_text
-from tlaverify.frontends.lsp.proposals import NothingFound, Proposal
+from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.language.semantics.program import TheoremUnit
@@ -108,7 +108,7 @@ def _invariant(goal: Term) -> str:
     return inner.op.name if isinstance(inner, Apply) and named else ""
 
 
-def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> Proposal:
+def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> EditProposal:
     """A proposal that adds an inductive invariant and its checked proof to the module."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
@@ -127,7 +127,7 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
         _demand_proved(state, text, around, prover)
         return text
 
-    return Proposal("Invariant found", work)
+    return EditProposal("Invariant found", work)
 
 
 def _demand_proved(state: ModuleState, text: str, around: Surroundings, prover: Prover) -> None:

@@ -46,7 +46,7 @@ class NothingFound(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class EditProposal:
     """An edit to compute.
 
     work  returns the module's new text, or raises NothingFound.  It gets a function to report its progress.
@@ -57,7 +57,7 @@ class Proposal:
     work: Callable[[Prover, Cancellation, Callable[[str], None]], str]
 
 
-def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int) -> Proposal:
+def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int) -> EditProposal:
     """Find a proof for a theorem or step without one.
 
     All its obligations are proved, except in a split.
@@ -93,10 +93,10 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
         reasons = (text for d in found.diagnostics for text in (d.message, *d.notes))
         raise NothingFound("; ".join(["no proof was found", *reasons]))
 
-    return Proposal("Proof found", work)
+    return EditProposal("Proof found", work)
 
 
-def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, title: str) -> Proposal:
+def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, title: str) -> EditProposal:
     """Decompose a step or theorem by the method of ``proof_search.decompose`` with this title.
 
     A part is proved if citations suffice for it; else it stays open.
@@ -121,7 +121,7 @@ def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, 
         _prove_leaves(prover, theorem, step, draft)
         return insert_draft(state, theorem, step, draft)
 
-    return Proposal(title, work)
+    return EditProposal(title, work)
 
 
 def _searcher(prover: Prover) -> BudgetedProver:
@@ -164,7 +164,7 @@ def insert_draft(state: ModuleState, theorem: ProofContext, step: str, draft: Dr
     return with_proof(state.snapshot.program.main.source, node, draft)
 
 
-def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
+def shorter_proofs(state: ModuleState, theorem: ProofContext) -> EditProposal:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
@@ -179,4 +179,4 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
             raise NothingFound(reasons or "this proof needs all its citations")
         return shorten_proofs(snapshot.program.main.source, found.needed)
 
-    return Proposal("Citations dropped", work)
+    return EditProposal("Citations dropped", work)

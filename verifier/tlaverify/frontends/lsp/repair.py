@@ -12,7 +12,7 @@ from tlaverify.check.ledger.record import definition_records, relative_path
 from tlaverify.check.session.prove import Cancellation, Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
-from tlaverify.frontends.lsp.proposals import NothingFound, Proposal
+from tlaverify.frontends.lsp.proposals import EditProposal, NothingFound
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.language.semantics.meaning import statement_digest
@@ -30,7 +30,7 @@ def can_repair(state: ModuleState, line: int) -> bool:
     return any(place.path == str(state.path) and place.line == line for place in unknown)
 
 
-def propose_repair(state: ModuleState, around: Surroundings, ledgers: Path) -> Proposal:
+def propose_repair(state: ModuleState, around: Surroundings, ledgers: Path) -> EditProposal:
     """A proposal with the text that ``verify repair`` gives the module."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
@@ -49,7 +49,7 @@ def propose_repair(state: ModuleState, around: Surroundings, ledgers: Path) -> P
             raise NothingFound("; ".join((why, *result.notes)))
         return result.after
 
-    return Proposal("Proofs repaired", work)
+    return EditProposal("Proofs repaired", work)
 
 
 def outcomes_of(

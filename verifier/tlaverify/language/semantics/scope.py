@@ -160,7 +160,7 @@ class Meaning:
         return tuple(p.arity for p in self.term.params) if isinstance(self.term, Lambda) else ()
 
 
-class Stated(Protocol):
+class LazyStatement(Protocol):
     """What a theorem or an assumption states.  It may be elaborated only when it is first needed."""
 
     @property
@@ -176,7 +176,7 @@ class Stated(Protocol):
 
 
 class KnownStatement(NamedTuple):
-    """A ``Stated`` that is elaborated already."""
+    """A ``LazyStatement`` that is elaborated already."""
 
     statement: Statement
     text: Text | None
@@ -204,7 +204,7 @@ class FactEntry:
     keyword: str
     module: str
     path: str
-    stated: Stated
+    stated: LazyStatement
     symbol: Symbol | None
     place: Place
     params: tuple[Symbol, ...] = ()

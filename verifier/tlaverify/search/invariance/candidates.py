@@ -15,7 +15,7 @@ from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 
 
-class Candidates(Protocol):
+class RevisableCandidates(Protocol):
     """Formulas that change with each failure of the prover."""
 
     def choose(self) -> Sequence[Term] | None:
@@ -26,7 +26,7 @@ class Candidates(Protocol):
 
 
 def select_inductive(
-    candidates: Candidates, propose: Callable[[Sequence[Term]], Proposals[Feedback]]
+    candidates: RevisableCandidates, propose: Callable[[Sequence[Term]], Proposals[Feedback]]
 ) -> Proposals[None]:
     """Propose the candidates until the prover accepts them, or until they give up."""
     while (formulas := candidates.choose()) is not None:
@@ -35,7 +35,7 @@ def select_inductive(
             return
 
 
-class Chains:
+class CandidateChains:
     """Candidates in chains of ever weaker formulas.  A rejected one gives way to the next, if any."""
 
     def __init__(self, chains: Iterable[Sequence[Term]]) -> None:
@@ -55,7 +55,7 @@ class Chains:
 
 def select_predicates(problem: Problem, predicates: Iterable[Term], depth: Depth) -> Proposals[None]:
     """Propose these state predicates as lemmas, and leave out those that fail."""
-    candidates = Chains([predicate] for predicate in dict.fromkeys(predicates))
+    candidates = CandidateChains([predicate] for predicate in dict.fromkeys(predicates))
     yield from select_inductive(candidates, lambda kept: propose_lemmas(problem, kept, depth, may_imply=True))
 
 

@@ -18,7 +18,7 @@ from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, build_typing, extract_typing
-from tlaverify.search.invariance.candidates import Chains, propose_types, select_inductive
+from tlaverify.search.invariance.candidates import CandidateChains, propose_types, select_inductive
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 
@@ -70,7 +70,7 @@ def _select_inductive_types(problem: Problem) -> Proposals[Typing]:
     for variable, type_ in typing.types.items():
         memberships = [builtin("\\in", ref(variable), own) for own in (type_, wider[variable])]
         chains.append([*memberships, *_state_domains(problem, {variable: type_})])
-    candidates = Chains(chains)
+    candidates = CandidateChains(chains)
     yield from select_inductive(candidates, partial(propose_types, problem))
     return build_typing(problem.system, conjunction(candidates.choose() or ()))
 
