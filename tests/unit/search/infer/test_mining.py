@@ -155,3 +155,23 @@ Spec == Init /\ [][\E k \in Key : used' = used \cup {k} /\ owners' = owners \cup
 Inv == \A j, k \in used : Owner(j) = Owner(k) => j = k
 """
     assert answer(tmp_path, text, 'Key = {"a", "b"}', budget=0.1).status is Status.VIOLATED
+
+
+SHELVES = r"""
+CONSTANTS Item, Shelf
+VARIABLE stored
+ShelfOf(i) == CASE i = "a" -> "top" [] i = "b" -> "low" [] OTHER -> "nowhere"
+Spec == stored = {} /\ [][\E i \in Item : stored' = stored \cup {i}]_stored
+Inv == \A i, j \in stored : ShelfOf(i) \in Shelf /\ (ShelfOf(i) = ShelfOf(j) => i = j)
+"""
+
+
+def test_a_table_with_a_dummy_for_other_keys_bounds_its_keys_openly(tmp_path: Path) -> None:
+    found = answer(tmp_path, SHELVES, 'Item = {"a", "b"} Shelf = {"top", "low"}')
+    assert found.status is Status.PROVED
+    assert found.attempt is not None and r'Item \subseteq {"a", "b"}' in (found.attempt.proof or "")
+
+
+def test_a_table_with_a_real_value_for_other_keys_does_not_bound_them(tmp_path: Path) -> None:
+    text = SHELVES.replace('"nowhere"', '"low"')
+    assert answer(tmp_path, text, 'Item = {"a", "b"} Shelf = {"top", "low"}').status is Status.VIOLATED

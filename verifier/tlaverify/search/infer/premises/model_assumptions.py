@@ -214,7 +214,8 @@ def _describe_tables(
 ) -> Iterator[Term]:
     r"""``\A x \in Keys : Owner(x) \in Node``, for a table ``Owner(k) == CASE k = "k1" -> ...``.
 
-    It is not assumed to be injective, because that would bound the number of keys.
+    It is not assumed to be injective, because that would bound the number of keys.  But if its OTHER arm
+    gives a dummy outside Node, the author allows no further key.  That bound is then stated openly.
     """
     sets = {ref(c): v for c, v in examples.items() if isinstance(v, frozenset) and v}
     for symbol in used:
@@ -224,12 +225,19 @@ def _describe_tables(
         if not is_builtin(table.body, "CASE"):
             continue
         tests = table.body.args[:-1:2]
+        has_other = len(table.body.args) % 2 == 1 and not table.body.args[-1].free
+        other = table.body.args[-1] if has_other else None
         written = {term.value for test in tests for term in subterms(test) if isinstance(term, Str)}
         for keys in (s for s, elements in sets.items() if elements <= written):
             key = Bound(fresh(pick_unused_name("x", system.module.scope.names)), keys)
             value = Apply(symbol, (ref(key.symbol),))
-            facts = (forall([key], builtin("\\in", value, values)) for values in sets)
-            yield from (fact for fact in facts if holds_in_model(system, fact))
+            for values in sets:
+                fact = forall([key], builtin("\\in", value, values))
+                if not holds_in_model(system, fact):
+                    continue
+                yield fact
+                if other is not None and holds_in_model(system, builtin("\\notin", other, values)):
+                    yield builtin("\\subseteq", keys, builtin("{}", *map(Str, sorted(written))))
 
 
 def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
