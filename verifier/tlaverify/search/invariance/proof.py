@@ -23,7 +23,7 @@ from tlaverify.search.infer.clauses.simplify import simplify_lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing
+from tlaverify.search.infer.problem.types import build_typing
 from tlaverify.search.invariance.model_graph import Condition, ModelGraph
 
 
@@ -190,7 +190,7 @@ class GraphView:
         """The problem with the type invariant that the first of these proved rows rests on."""
         rows = self.extract(names[:1]).rows.values()
         types = max(rows, key=lambda row: row.role).formula
-        return replace(problem, typing=Typing(problem.typing.types, types))
+        return replace(problem, typing=build_typing(problem.system, types))
 
     def propose(
         self,
