@@ -78,6 +78,8 @@ Stage: TypeAlias = LemmaSource | Refuter
 
 def _propose_hints(run: InferenceRun) -> Proposals[None]:
     """The learners get the hints, too.  But circuits cannot express all of them, and may misjudge others."""
+    if run.has_open_types and run.mines_quickly:  # each goal would fail at the types; mining has its own
+        return
     if hints := run.problem.additions.hints:
         pause(Cost.WRITTEN)
         run.on_status("trying the hints")
