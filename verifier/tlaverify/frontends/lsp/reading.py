@@ -188,8 +188,11 @@ def _depends_on_a_link(read: ReadText) -> bool:
     for name, own in read.snapshot.theorems.items():
         if any(o.omitted and o.step == name for o in own.obligations):
             return True
-    cited = (theorem for module in read.cited for theorem in module.known)
-    return any(t.omitted or any(o.kind == LINK for o in (*t.obligations, *t.results)) for t in cited)
+    for theorem in (theorem for module in read.cited for theorem in module.known):
+        kinds = {o.kind for o in theorem.obligations} | {result.kind for result in theorem.results}
+        if theorem.omitted or LINK in kinds:
+            return True
+    return False
 
 
 def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Result]) -> None:
