@@ -175,3 +175,11 @@ def test_a_table_with_a_dummy_for_other_keys_bounds_its_keys_openly(tmp_path: Pa
 def test_a_table_with_a_real_value_for_other_keys_does_not_bound_them(tmp_path: Path) -> None:
     text = SHELVES.replace('"nowhere"', '"low"')
     assert answer(tmp_path, text, 'Item = {"a", "b"} Shelf = {"top", "low"}').status is Status.VIOLATED
+
+
+def test_a_smaller_set_of_values_does_not_make_the_other_value_a_dummy(tmp_path: Path) -> None:
+    text = SHELVES.replace("Item, Shelf", "Item, Shelf, Near").replace(
+        "Inv == ", r"Inv == Near \subseteq Shelf /\ "
+    )
+    constants = 'Item = {"a", "b"} Shelf = {"top", "low", "nowhere"} Near = {"top", "low"}'
+    assert answer(tmp_path, text, constants, budget=0.2).status is not Status.PROVED

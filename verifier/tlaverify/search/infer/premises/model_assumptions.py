@@ -231,13 +231,13 @@ def _describe_tables(
         for keys in (s for s, elements in sets.items() if elements <= written):
             key = Bound(fresh(pick_unused_name("x", system.module.scope.names)), keys)
             value = Apply(symbol, (ref(key.symbol),))
-            for values in sets:
-                fact = forall([key], builtin("\\in", value, values))
-                if not holds_in_model(system, fact):
-                    continue
-                yield fact
-                if other is not None and holds_in_model(system, builtin("\\notin", other, values)):
-                    yield builtin("\\subseteq", keys, builtin("{}", *map(Str, sorted(written))))
+            facts = {values: forall([key], builtin("\\in", value, values)) for values in sets}
+            ranges = [values for values, fact in facts.items() if holds_in_model(system, fact)]
+            yield from (facts[values] for values in ranges)
+            if other is None or not ranges:
+                continue
+            if all(holds_in_model(system, builtin("\\notin", other, values)) for values in ranges):
+                yield builtin("\\subseteq", keys, builtin("{}", *map(Str, sorted(written))))
 
 
 def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
