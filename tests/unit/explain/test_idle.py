@@ -105,3 +105,26 @@ THEOREM Spec => [](x = x)
 """
     Path("Grow.tla").write_text(text, encoding="utf-8")
     assert verify(["all", "Grow.tla", *ALONE]) == 11, "it has no proof, and that is all"
+
+
+# Model values are no strings, so the small values for Shelf satisfy the ASSUME only if there is no item.
+SHELVES = r"""---- MODULE Shelves ----
+CONSTANTS Item, Shelf
+VARIABLE stored
+ShelfOf(i) == CASE i = "a" -> "top" [] i = "b" -> "low" [] OTHER -> "nowhere"
+ASSUME Item \subseteq {"a", "b"}
+ASSUME \A i \in Item : ShelfOf(i) \in Shelf
+Store(i) == stored' = stored \cup {i}
+Spec == stored = {} /\ [][\E i \in Item : Store(i)]_stored
+THEOREM Spec => [](stored \subseteq Item)
+====
+"""
+
+
+def test_not_of_an_action_on_the_elements_of_an_empty_set(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Shelves.tla").write_text(SHELVES, encoding="utf-8")
+    assert verify(["all", "Shelves.tla", *ALONE]) == 11
+    assert output(capsys.readouterr().out) == []

@@ -56,7 +56,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
     working = {
         (a.name, a.place)
         for n, a in enumerate(system.actions)
-        if n not in idle or (idle[n] and _lacks_choice(first, a))
+        if n not in idle or _lacks_choice(first, a, happens=idle[n])
     }
     happens: dict[tuple[str, Place], bool] = {}
     for number in sorted(idle):
@@ -84,13 +84,16 @@ def _stutters(system: TransitionSystem, action: Action) -> bool:
     return len(steps) == 1 and is_builtin(steps[0], "UNCHANGED")
 
 
-def _lacks_choice(instance: Instance, action: Action) -> bool:
-    """Whether the action mentions a constant set with a single element in the instance.  An action that
-    chooses another quorum, for example, changes nothing if there is only one."""
+def _lacks_choice(instance: Instance, action: Action, happens: bool) -> bool:
+    """Whether the action mentions a constant set that is too small in the instance to judge the action.
+
+    An action that chooses another quorum, for example, changes nothing if there is only one.  And an action
+    on an item never happens if the ASSUMEs were so hard to satisfy that the instance has no items.
+    """
     domains = (p.domain for p in action.parameters if p.domain is not None)
     whole = builtin("/\\", action.formula, *domains)
     values = (instance.constants.get(s) for s in symbols_in(whole, instance.system.definitions))
-    return any(isinstance(v, frozenset) and len(v) == 1 for v in values)
+    return any(isinstance(v, frozenset) and len(v) == (1 if happens else 0) for v in values)
 
 
 def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
