@@ -105,4 +105,5 @@ def test_only_the_assumptions_in_scope_count(tmp_path: Path) -> None:
     nested = "---- MODULE Inner ----\nTHEOREM c = 1\n===="
     assert outcome_of(f"{head}AXIOM c = 1\n{nested}", tmp_path) == SearchOutcome(tested=True)
     assert outcome_of(f"{head}{nested}\nAXIOM c = 1", tmp_path).counterexample is not None
-    assert outcome_of(f'{head}AXIOM 1 = "a"\nTHEOREM FALSE', tmp_path) == SearchOutcome(tested=False)
+    undecided = outcome_of(f'{head}AXIOM 1 = "a"\nTHEOREM FALSE', tmp_path)
+    assert not undecided.tested and undecided.counterexample is None

@@ -7,11 +7,11 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.sequent import Definition, New, Place, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import AssumedUnit, ModuleInfo, NestedUnit, TheoremUnit
 from tlaverify.models.evaluate.library import NATIVE
@@ -63,10 +63,30 @@ def theorems_in(module: ModuleInfo, around: Sequence[Term | Sequent] = ()) -> It
             yield from theorems_in(unit.module, assumptions)
 
 
+def theorems_by_place(module: ModuleInfo) -> dict[Place, StatedTheorem]:
+    """All theorems in the module's file."""
+    return {theorem.unit.place: theorem for top in module.citation_order for theorem in theorems_in(top)}
+
+
 def split_theorem(theorem: StatedTheorem) -> TheoremClaim:
     """The claim that the theorem follows from the assumptions in its scope."""
-    statement, assumptions = theorem.unit.statement, theorem.assumptions
-    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    return _split(theorem, _as_sequent(theorem.unit.statement))
+
+
+def claim_of_contradiction(theorem: StatedTheorem) -> TheoremClaim:
+    """The claim that FALSE follows from the theorem's own assumptions and those in its scope.
+
+    Its NEW symbols are those of the theorem's obligations.
+    """
+    return _split(theorem, replace(_as_sequent(theorem.unit.opened), goal=builtin("FALSE")))
+
+
+def _as_sequent(statement: Term | Sequent) -> Sequent:
+    return statement if isinstance(statement, Sequent) else Sequent((), statement)
+
+
+def _split(theorem: StatedTheorem, sequent: Sequent) -> TheoremClaim:
+    assumptions = theorem.assumptions
     symbols = list(theorem.unit.before.declared)
     premises = [a for a in assumptions if isinstance(a, Term)]
     rules = [a for a in assumptions if isinstance(a, Sequent)]

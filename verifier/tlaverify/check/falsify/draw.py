@@ -48,18 +48,17 @@ class Lookup:
 class Values:
     """The source of values for one interpretation.  It uses few atoms, so that equalities often hold."""
 
-    def __init__(self, random: Random, literals: Sequence[Value], work: Work) -> None:
-        """literals: the numbers and strings that the theorem mentions."""
+    def __init__(self, random: Random, literals: Sequence[Value], work: Work, count: int) -> None:
+        """literals: the numbers and strings that the theorem mentions.  count: how many atoms, 1 to 3."""
         self.random: Final = random
         self._work: Final = work
-        count = random.choice((2, 2, 3))
         mentioned = [n for n in literals if isinstance(n, int)]
         self._numbers: list[Value] = [*range(count)]
         if random.random() < 0.5:
             near = random.choice(mentioned or [0])
             self._numbers += [near, near + random.choice((-1, 1))]
         self._strings: Sequence[Value] = [s for s in literals if isinstance(s, str)] or ("a", "b")
-        self._atoms: Sequence[Value] = _MODELS[:count] if random.random() < 0.5 else range(count)
+        self.atoms: Final[Sequence[Value]] = _MODELS[:count] if random.random() < 0.5 else range(count)
 
     def draw_value(self, sort: Sort, depth: int = _MAX_DEPTH) -> Value:
         """A value of the sort; an atom if the sort is not known."""
@@ -71,7 +70,7 @@ class Values:
         if sort.shape == "string":
             return random.choice(self._strings)
         if not sort.shape or not depth:
-            return random.choice(self._atoms)
+            return random.choice(self.atoms)
         if sort.shape == "tuple":
             return tuple(self.draw_value(part, depth - 1) for part in sort.parts)
         if sort.shape == "record":

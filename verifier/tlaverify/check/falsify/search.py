@@ -32,20 +32,33 @@ _MAX_LISTED: Final = 600
 
 
 @dataclass(frozen=True, slots=True)
+class PossibleCounterexample:
+    """An interpretation that is a counterexample if the ``undecided`` premises are true in it."""
+
+    interpretation: SmallInterpretation
+    undecided: tuple[Term, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class SearchOutcome:
     """The result of testing a theorem.
 
     tested          whether the conclusion was decided in an interpretation that satisfies the premises.  If
                     the conclusion is TRUE, the interpretation need not satisfy the fairness conditions.
     counterexample  an interpretation in which all premises are TRUE and the conclusion is FALSE.
+    possible        the first interpretation that the evaluator could not judge, if the claim is constant.
     """
 
     tested: bool = False
     counterexample: SmallInterpretation | None = None
+    possible: PossibleCounterexample | None = None
 
 
-def falsify_claim(claim: TheoremClaim, steps: int) -> SearchOutcome:
-    """Test a claim within a budget of ``steps`` of the evaluator.  The result depends on nothing else."""
+def falsify_claim(claim: TheoremClaim, steps: int, atoms: Sequence[int] = (2, 2, 3)) -> SearchOutcome:
+    """Test a claim within a budget of ``steps`` of the evaluator.  The result depends on nothing else.
+
+    atoms  each interpretation draws its number of atoms from these.
+    """
     mentioned, literals = _vocabulary(claim)
     claim = replace(claim, symbols=tuple(s for s in claim.symbols if s in mentioned))
     sorts = Sorts(claim.definitions)
@@ -54,10 +67,11 @@ def falsify_claim(claim: TheoremClaim, steps: int) -> SearchOutcome:
     work = Work(steps=steps, size=_MAX_LISTED, models=(0, 1, 2))
     search, random = _Search(claim, work), Random(0)
     for attempt, length in enumerate(cycle(_LENGTHS if temporal else (1,))):
-        work.witnesses = ()
+        values = Values(random, literals, work, random.choice(atoms))
+        work.witnesses = (frozenset(values.atoms),)  # for ``\E S : DOMAIN f = S \X S`` and the like
         with suppress(OutOfFuel, Unlisted, RecursionError, OverflowError):
             work.spend(_STEPS_TO_START)
-            guide = Guide(claim, sorts, Values(random, literals, work), work)
+            guide = Guide(claim, sorts, values, work)
             if guide.start(against=attempt % 3 == 2):
                 search.follow(guide, length)
         if search.outcome.counterexample or work.steps <= 0 or not claim.symbols:
@@ -84,18 +98,25 @@ class _Search:
         machine = ClaimMachine(interpretation.constants, claim.definitions, self._work)
         machine.candidates = interpretation.states
         first = link_lasso(interpretation.states, interpretation.loop)[0]
-
-        def hold(formulas: Sequence[Term]) -> bool:
-            return all(machine.truth(formula, {}, first) is True for formula in formulas)
-
         held = machine.truth(claim.conclusion, {}, first)
         if isinstance(held, Undefined) or (held and self.outcome.tested):
             return False  # the premises could change nothing
-        if not hold(claim.premises) or not all(machine.obeys(rule, first) for rule in claim.rules):
+        is_constant = not interpretation.states[0] and not claim.fairness
+        undecided = []
+        for premise in claim.premises:
+            truth = machine.truth(premise, {}, first)
+            if isinstance(truth, Undefined) and is_constant and not held and not self.outcome.possible:
+                undecided.append(premise)
+            elif truth is not True:
+                return False
+        if not all(machine.obeys(rule, first) for rule in claim.rules):
             return False
-        if held:
+        if undecided:
+            possible = PossibleCounterexample(interpretation, tuple(undecided))
+            self.outcome = replace(self.outcome, possible=possible)
+        elif held:
             self.outcome = SearchOutcome(tested=True)
-        elif hold(claim.fairness):
+        elif all(machine.truth(formula, {}, first) is True for formula in claim.fairness):
             self.outcome = SearchOutcome(tested=True, counterexample=interpretation)
         else:
             return True

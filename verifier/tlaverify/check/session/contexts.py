@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.session.cited import in_citation_order
 from tlaverify.check.session.consistency import (
     CONTRADICTORY,
     UNDECIDED,
@@ -19,6 +21,7 @@ from tlaverify.check.session.consistency import (
     fact_label,
     possibly_vacuous,
 )
+from tlaverify.check.session.results import TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 
 if TYPE_CHECKING:
@@ -51,6 +54,7 @@ def with_consistency(
     """
     work = {r.id: r.work for r in results}
     memory = None if caches is None or options.recheck else caches.modules
+    with_proved_lemmas = cache(partial(_theorems_with_proved_lemmas, batch, results))
     out = []
     for module in batch:
         contexts = {} if module.info is None else dict(_contexts(module))
@@ -65,7 +69,8 @@ def with_consistency(
         depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
         consistency = _cached_results(module, [*contexts.values()], memory, depths)
         asked = [c for c in contexts.values() if c.id not in consistency]
-        computed = check_consistency(asked, options, pool, hardest)
+        computed = _satisfied(module, asked, with_proved_lemmas(), options, pool) if asked else {}
+        computed |= check_consistency([c for c in asked if c.id not in computed], options, pool, hardest)
         if memory is not None and asked:
             lasting = [c for c in asked if computed[c.id].reproducible]
             stored = [
@@ -89,6 +94,34 @@ def with_consistency(
             replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd, notes=notes)
         )
     return out
+
+
+def _satisfied(
+    module: SelectedModule,
+    contexts: Sequence[Obligation],
+    with_proved_lemmas: Container[str],
+    options: Options,
+    pool: WorkerPool | None,
+) -> dict[str, Consistency]:
+    """The results, by id, of the contexts that need no search because an example satisfies them."""
+    from tlaverify.check.session.satisfiable import satisfiable_theorems
+
+    by_theorem = {context.id.removesuffix("/context"): context for context in contexts}
+    # An unproved lemma may be false in the example, and so cause a contradiction.
+    tried = {name: context for name, context in by_theorem.items() if name in with_proved_lemmas}
+    return {tried[name].id: Consistency() for name in satisfiable_theorems(module, tried, options, pool)}
+
+
+def _theorems_with_proved_lemmas(batch: Sequence[SelectedModule], results: Sequence[Result]) -> set[str]:
+    """The ids of the theorems that rest on no unproved theorem.  One that lacks a result is unproved."""
+    by_id = {result.id: result for result in results}
+    graph, found = DependencyGraph(), set()
+    for _, theorem in in_citation_order(batch):
+        if all(name in by_id for name in theorem.ids):
+            run = TheoremRun(theorem.outline, tuple(by_id[name] for name in theorem.ids), theorem.left_out)
+            if not graph.add(run).open:
+                found.add(theorem.outline.id)
+    return found
 
 
 def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tlaverify.check.falsify.claim import StatedTheorem, split_theorem, theorems_in
+from tlaverify.check.falsify.claim import StatedTheorem, split_theorem, theorems_by_place
 from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run, TheoremRun
@@ -30,8 +30,7 @@ def falsify_proved(run: Run, project: Project, steps: int) -> Run:
     """
     tested, errors = [], []
     for module, results in zip(project.modules, run.modules, strict=True):
-        tops = () if module.info is None else module.info.citation_order
-        stated = {theorem.unit.place: theorem for top in tops for theorem in theorems_in(top)}
+        stated = {} if module.info is None else theorems_by_place(module.info)
         for theorem in results.theorems:
             if theorem.verdict != "proved" or theorem.outline.place not in stated:
                 continue

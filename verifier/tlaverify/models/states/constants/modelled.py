@@ -13,7 +13,7 @@ from typing import Any
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin, ref
-from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, to_text
+from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -61,13 +61,18 @@ def operator_by_cases(
     params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
     parts: list[Term] = []
     for arguments, value in cases:
-        equal = [builtin("=", ref(p), _term(a, atoms)) for p, a in zip(params, arguments, strict=True)]
-        parts += [equal[0] if len(equal) == 1 else builtin("/\\", *equal), _term(value, atoms)]
+        equal = [
+            builtin("=", ref(p), term_of_value(a, atoms)) for p, a in zip(params, arguments, strict=True)
+        ]
+        parts += [equal[0] if len(equal) == 1 else builtin("/\\", *equal), term_of_value(value, atoms)]
     return Definition(symbol, params, builtin("CASE", *parts))
 
 
-def _term(value: Value, atoms: dict[Value, Symbol]) -> Term:
-    """The term for a value in a configuration."""
+def term_of_value(value: Value, atoms: dict[Value, Symbol]) -> Term:
+    """The term for a value that consists of scalars, sets, tuples and records; ValueError for any other.
+
+    atoms  the constants for model values; undeclared ones are added to it.
+    """
     match value:
         case int():
             return Num(value)
@@ -76,7 +81,12 @@ def _term(value: Value, atoms: dict[Value, Symbol]) -> Term:
         case Boolean():
             return builtin("TRUE" if value.value else "FALSE")
         case frozenset():
-            return builtin("{}", *(_term(e, atoms) for e in ORDER.sorted(value)))
+            return builtin("{}", *(term_of_value(e, atoms) for e in ORDER.sorted(value)))
+        case tuple():
+            return builtin("<<>>", *(term_of_value(e, atoms) for e in value))
+        case Function() if all(isinstance(key, str) for key in value):
+            parts = (part for key in ORDER.sorted(frozenset(value)) for part in (key, value[key]))
+            return builtin("REC", *(term_of_value(part, atoms) for part in parts))
         case Model():
             return ref(atoms.setdefault(value, Symbol(value.name, Kind.CONSTANT)))
-    raise ValueError(f"no configuration contains {to_text(value)}")
+    raise ValueError(f"no term for {to_text(value)}")

@@ -1,0 +1,86 @@
+"""Show by an example that the assumptions of a theorem are satisfiable (ADR 087).
+
+Lemmas cause nearly all the cost of a search for a contradiction.  But a proved lemma is true in every
+interpretation of the assumptions in its scope.  So if one of these satisfies the theorem's own assumptions,
+too, then there is no contradiction to find.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from itertools import combinations
+from typing import Final
+
+from tlaverify.check.falsify.claim import claim_of_contradiction, theorems_by_place
+from tlaverify.check.falsify.draw import Lookup
+from tlaverify.check.falsify.search import PossibleCounterexample, falsify_claim
+from tlaverify.check.session.consistency import ask_quickly
+from tlaverify.check.session.project import SelectedModule
+from tlaverify.explain.vacuity.contradiction import context_of_assumptions
+from tlaverify.kernel.deep import deeply
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, negation, ref
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants.modelled import term_of_value
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+_STEPS: Final = 8_000
+"""The evaluator's steps for each theorem: about 20 ms if it finds nothing."""
+_ATOMS: Final = (1, 1, 2)
+"""Most assumptions hold in the smallest structure of their kind, such as a graph with one node."""
+
+
+def satisfiable_theorems(
+    module: SelectedModule, contexts: Mapping[str, Obligation], options: Options, pool: WorkerPool | None
+) -> list[str]:
+    """The ids of the theorems whose own assumptions hold in an example, with all those in their scope.
+
+    contexts  the theorems to try: by the id of each, its obligation ``facts |- FALSE``.
+    """
+    stated = {} if module.info is None else theorems_by_place(module.info)
+    first: dict[object, str] = {}  # many theorems have only the assumptions of their module
+    alike, satisfied, questions = {}, set(), {}
+    for theorem in module.known:
+        name, place = theorem.outline.id, theorem.outline.place
+        if name not in contexts or place not in stated:
+            continue
+        claim = claim_of_contradiction(stated[place])
+        alike[name] = first.setdefault((claim.premises, claim.fairness, claim.rules), name)
+        if alike[name] != name:
+            continue
+        try:
+            outcome = deeply(partial(falsify_claim, claim, _STEPS, _ATOMS))
+        except Exception:  # a shortcut must not end a run; the search for a contradiction follows
+            continue
+        if outcome.counterexample is not None:
+            satisfied.add(name)
+        elif outcome.possible and (question := _refute_the_rest(outcome.possible, contexts[name])):
+            questions[name] = question
+    answers = ask_quickly(list(questions.values()), options, pool)
+    satisfied |= {name for name, question in questions.items() if answers[question.id].proved}
+    return [name for name in alike if alike[name] in satisfied]
+
+
+def _refute_the_rest(example: PossibleCounterexample, context: Obligation) -> Obligation | None:
+    r"""Build ``the constants have these values, ~undecided |- FALSE``; None if a value has no term.
+
+    The evaluator cannot decide a quantifier over an infinite set, as in "no path in ``Seq(Node)`` is a
+    cycle".  For given values, the solver often can.  An operator gets no value, so the proof covers all.
+    """
+    atoms: dict[Value, Symbol] = {}
+    values = {s: v for s, v in example.interpretation.constants.items() if not isinstance(v, Lookup)}
+    try:
+        facts: list[Term] = [
+            builtin("=", ref(symbol), term_of_value(v, atoms)) for symbol, v in values.items()
+        ]
+    except ValueError:
+        return None
+    facts += (negation(builtin("=", ref(a), ref(b))) for a, b in combinations(atoms.values(), 2))
+    facts.append(negation(conjunction(example.undecided)))
+    around = replace(context, declared=(*context.declared, *atoms.values()), rests_on=())
+    hypotheses = [assume(fact, context.definitions) for fact in facts]
+    return context_of_assumptions(around, hypotheses, f"{context.id}/example")
