@@ -95,3 +95,22 @@ def test_no_example_hides_a_contradiction(
 ) -> None:
     code, found = diagnostics_of(CONTRADICTIONS[name], tmp_path, capsys)
     assert code == 10 and "contradictory" in found
+
+
+def test_a_proof_in_another_module_may_rest_on_a_later_assumption(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    proofs = "---- MODULE Orders_proofs ----\nEXTENDS Orders\nTHEOREM Proof == Limit # 1 BY Large\n===="
+    (tmp_path / "Orders_proofs.tla").write_text(proofs, encoding="utf-8")
+    text = r"""
+        LEMMA Stated == Limit # 1
+        THEOREM ASSUME Limit = 1 PROVE Limit = 2 BY Stated
+        ASSUME Large == Limit \in Nat /\ Limit > 1"""
+    assert diagnostics_of(text, tmp_path, capsys) == (10, ["contradictory"])
+
+
+def test_an_assumption_that_no_proof_uses_needs_no_example(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    text = "ASSUME Limit * Limit = 1369\n" + theorem("S # {}")
+    assert diagnostics_of(text, tmp_path, capsys) == (0, [])

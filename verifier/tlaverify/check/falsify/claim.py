@@ -14,6 +14,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition, New, Place, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.program import AssumedUnit, ModuleInfo, NestedUnit, TheoremUnit
+from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -23,7 +24,7 @@ class StatedTheorem:
     """A theorem with the ASSUMEs and AXIOMs in its scope, whether its proof cites them or not."""
 
     unit: TheoremUnit
-    assumptions: tuple[Term | Sequent, ...]
+    assumptions: tuple[FactEntry, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,13 +51,13 @@ class TheoremClaim:
         return [*self.premises, *self.fairness, *inside, self.conclusion]
 
 
-def theorems_in(module: ModuleInfo, around: Sequence[Term | Sequent] = ()) -> Iterator[StatedTheorem]:
+def theorems_in(module: ModuleInfo, around: Sequence[FactEntry] = ()) -> Iterator[StatedTheorem]:
     """The theorems of a module and of its nested modules.  ``around`` are the enclosing assumptions."""
     own = [unit.entry for unit in module.units if isinstance(unit, AssumedUnit)]
-    assumptions = [*around, *(fact.statement for fact in module.assumes if fact not in own)]
+    assumptions = [*around, *(fact for fact in module.assumes if fact not in own)]
     for unit in module.units:
         if isinstance(unit, AssumedUnit):
-            assumptions.append(unit.statement)
+            assumptions.append(unit.entry)
         elif isinstance(unit, TheoremUnit):
             yield StatedTheorem(unit, tuple(assumptions))
         elif isinstance(unit, NestedUnit):
@@ -86,7 +87,7 @@ def _as_sequent(statement: Term | Sequent) -> Sequent:
 
 
 def _split(theorem: StatedTheorem, sequent: Sequent) -> TheoremClaim:
-    assumptions = theorem.assumptions
+    assumptions = [fact.statement for fact in theorem.assumptions]
     symbols = list(theorem.unit.before.declared)
     premises = [a for a in assumptions if isinstance(a, Term)]
     rules = [a for a in assumptions if isinstance(a, Sequent)]

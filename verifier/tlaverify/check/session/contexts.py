@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.audit.dependencies import Dependencies, DependencyGraph
 from tlaverify.check.session.cited import in_citation_order
 from tlaverify.check.session.consistency import (
     CONTRADICTORY,
@@ -54,7 +54,7 @@ def with_consistency(
     """
     work = {r.id: r.work for r in results}
     memory = None if caches is None or options.recheck else caches.modules
-    with_proved_lemmas = cache(partial(_theorems_with_proved_lemmas, batch, results))
+    dependencies = cache(partial(_dependencies, batch, results))
     out = []
     for module in batch:
         contexts = {} if module.info is None else dict(_contexts(module))
@@ -69,7 +69,7 @@ def with_consistency(
         depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
         consistency = _cached_results(module, [*contexts.values()], memory, depths)
         asked = [c for c in contexts.values() if c.id not in consistency]
-        computed = _satisfied(module, asked, with_proved_lemmas(), options, pool) if asked else {}
+        computed = _satisfied(module, asked, dependencies(), options, pool) if asked else {}
         computed |= check_consistency([c for c in asked if c.id not in computed], options, pool, hardest)
         if memory is not None and asked:
             lasting = [c for c in asked if computed[c.id].reproducible]
@@ -99,7 +99,7 @@ def with_consistency(
 def _satisfied(
     module: SelectedModule,
     contexts: Sequence[Obligation],
-    with_proved_lemmas: Container[str],
+    dependencies: Mapping[str, Dependencies],
     options: Options,
     pool: WorkerPool | None,
 ) -> dict[str, Consistency]:
@@ -107,20 +107,18 @@ def _satisfied(
     from tlaverify.check.session.satisfiable import satisfiable_theorems
 
     by_theorem = {context.id.removesuffix("/context"): context for context in contexts}
-    # An unproved lemma may be false in the example, and so cause a contradiction.
-    tried = {name: context for name, context in by_theorem.items() if name in with_proved_lemmas}
-    return {tried[name].id: Consistency() for name in satisfiable_theorems(module, tried, options, pool)}
+    satisfied = satisfiable_theorems(module, by_theorem, dependencies, options, pool)
+    return {by_theorem[name].id: Consistency() for name in satisfied}
 
 
-def _theorems_with_proved_lemmas(batch: Sequence[SelectedModule], results: Sequence[Result]) -> set[str]:
-    """The ids of the theorems that rest on no unproved theorem.  One that lacks a result is unproved."""
+def _dependencies(batch: Sequence[SelectedModule], results: Sequence[Result]) -> dict[str, Dependencies]:
+    """What each theorem rests on, by id.  A theorem that lacks a result is left out, and so is unchecked."""
     by_id = {result.id: result for result in results}
-    graph, found = DependencyGraph(), set()
+    graph, found = DependencyGraph(), {}
     for _, theorem in in_citation_order(batch):
         if all(name in by_id for name in theorem.ids):
             run = TheoremRun(theorem.outline, tuple(by_id[name] for name in theorem.ids), theorem.left_out)
-            if not graph.add(run).open:
-                found.add(theorem.outline.id)
+            found[theorem.outline.id] = graph.add(run)
     return found
 
 

@@ -1,7 +1,7 @@
 """Show by an example that the assumptions of a theorem are satisfiable (ADR 087).
 
 Lemmas cause nearly all the cost of a search for a contradiction.  But a proved lemma is true in every
-interpretation of the assumptions in its scope.  So if one of these satisfies the theorem's own assumptions,
+interpretation of the assumptions that it rests on.  So if one of these satisfies the theorem's own assumptions,
 too, then there is no contradiction to find.
 """
 
@@ -13,7 +13,13 @@ from functools import partial
 from itertools import combinations
 from typing import Final
 
-from tlaverify.check.falsify.claim import claim_of_contradiction, theorems_by_place
+from tlaverify.check.audit.dependencies import Dependencies
+from tlaverify.check.falsify.claim import (
+    StatedTheorem,
+    TheoremClaim,
+    claim_of_contradiction,
+    theorems_by_place,
+)
 from tlaverify.check.falsify.draw import Lookup
 from tlaverify.check.falsify.search import PossibleCounterexample, falsify_claim
 from tlaverify.check.session.consistency import ask_quickly
@@ -21,6 +27,7 @@ from tlaverify.check.session.project import SelectedModule
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.identity import identity_of
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, negation, ref
 from tlaverify.models.evaluate.values import Value
@@ -35,20 +42,26 @@ _ATOMS: Final = (1, 1, 2)
 
 
 def satisfiable_theorems(
-    module: SelectedModule, contexts: Mapping[str, Obligation], options: Options, pool: WorkerPool | None
+    module: SelectedModule,
+    contexts: Mapping[str, Obligation],
+    dependencies: Mapping[str, Dependencies],
+    options: Options,
+    pool: WorkerPool | None,
 ) -> list[str]:
-    """The ids of the theorems whose own assumptions hold in an example, with all those in their scope.
+    """The ids of the theorems whose own assumptions hold in an example, with all those that they rest on.
 
-    contexts  the theorems to try: by the id of each, its obligation ``facts |- FALSE``.
+    contexts      the theorems to try: by the id of each, its obligation ``facts |- FALSE``.
+    dependencies  what the theorems rest on, by id.
     """
     stated = {} if module.info is None else theorems_by_place(module.info)
     first: dict[object, str] = {}  # many theorems have only the assumptions of their module
     alike, satisfied, questions = {}, set(), {}
     for theorem in module.known:
         name, place = theorem.outline.id, theorem.outline.place
-        if name not in contexts or place not in stated:
+        if name not in contexts or name not in dependencies or place not in stated:
             continue
-        claim = claim_of_contradiction(stated[place])
+        if (claim := _claim(stated[place], dependencies[name])) is None:
+            continue
         alike[name] = first.setdefault((claim.premises, claim.fairness, claim.rules), name)
         if alike[name] != name:
             continue
@@ -63,6 +76,21 @@ def satisfiable_theorems(
     answers = ask_quickly(list(questions.values()), options, pool)
     satisfied |= {name for name, question in questions.items() if answers[question.id].proved}
     return [name for name in alike if alike[name] in satisfied]
+
+
+def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim | None:
+    """The claim that the theorem's assumptions contradict those that it rests on.
+
+    None if a counterexample to it might violate a cited lemma.  That lemma is not proved, or it rests on an
+    assumption that is not in scope here: a proof in another module may use a later ASSUME (ADR 073).
+    """
+    used = {identity_of("", d.place) for d in dependencies.named(("assume", "axiom")) if d.place is not None}
+    known = {fact: identity_of("", fact.place) for fact in theorem.assumptions}
+    if dependencies.open or not used <= {*known.values()}:
+        return None
+    # The proofs of the library are not read, so its assumptions always count as used.
+    needed = tuple(fact for fact in theorem.assumptions if fact.library or known[fact] in used)
+    return claim_of_contradiction(replace(theorem, assumptions=needed))
 
 
 def _refute_the_rest(example: PossibleCounterexample, context: Obligation) -> Obligation | None:
