@@ -114,3 +114,30 @@ def test_an_assumption_that_no_proof_uses_needs_no_example(
 ) -> None:
     text = "ASSUME Limit * Limit = 1369\n" + theorem("S # {}")
     assert diagnostics_of(text, tmp_path, capsys) == (0, [])
+
+
+TWO_READINGS = {
+    "Base": "EXTENDS Defs CONSTANT c ASSUME Allowed == Ok(c)",
+    "X": r"""EXTENDS Base
+        Other(x) == x # 1
+        ASSUME Here == Other(c)
+        LEMMA Stated == c # 1
+        THEOREM ASSUME c = 1 PROVE c = 2 BY Stated
+        ====
+        ---- MODULE Defs ----
+        Ok(x) == TRUE""",
+    "X_proofs": r"""EXTENDS Base
+        LEMMA Stated == c # 1 BY Allowed DEF Ok
+        ====
+        ---- MODULE Defs ----
+        Ok(x) == x # 1""",
+}
+
+
+def test_a_proof_in_another_module_may_read_an_assumption_otherwise(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    for name, text in TWO_READINGS.items():
+        (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}\n====\n", encoding="utf-8")
+    assert run(["check", str(tmp_path / "X.tla"), "--no-cache"]) == 10
+    assert "[contradictory]" in capsys.readouterr().err

@@ -1,8 +1,8 @@
 """Show by an example that the assumptions of a theorem are satisfiable (ADR 087).
 
 Lemmas cause nearly all the cost of a search for a contradiction.  But a proved lemma is true in every
-interpretation of the assumptions that it rests on.  So if one of these satisfies the theorem's own assumptions,
-too, then there is no contradiction to find.
+interpretation of the assumptions that it rests on.  So if one of these satisfies the theorem's own
+assumptions, too, then there is no contradiction to find.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from functools import partial
 from itertools import combinations
 from typing import Final
 
-from tlaverify.check.audit.dependencies import Dependencies
+from tlaverify.check.audit.dependencies import LINK, Dependencies
 from tlaverify.check.falsify.claim import (
     StatedTheorem,
     TheoremClaim,
@@ -82,11 +82,13 @@ def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim |
     """The claim that the theorem's assumptions contradict those that it rests on.
 
     None if a counterexample to it might violate a cited lemma.  That lemma is not proved, or it rests on an
-    assumption that is not in scope here: a proof in another module may use a later ASSUME (ADR 073).
+    assumption that may not be among those in scope here.
     """
     used = {identity_of("", d.place) for d in dependencies.named(("assume", "axiom")) if d.place is not None}
     known = {fact: identity_of("", fact.place) for fact in theorem.assumptions}
     if dependencies.open or not used <= {*known.values()}:
+        return None
+    if used and dependencies.named((LINK,)):  # a link matches assumptions by their meaning, not their place
         return None
     # The proofs of the library are not read, so its assumptions always count as used.
     needed = tuple(fact for fact in theorem.assumptions if fact.library or known[fact] in used)
