@@ -236,7 +236,7 @@ def test_contradictory_assumptions_prove_no_property(ask: Ask, capsys: pytest.Ca
     assert "contradict" in printed.out + printed.err
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "model", ["paxos/MCPaxosHistVar", "bakery/MCBakeryDeconstructed", "bakery/MCBakeryRefinement"]
 )

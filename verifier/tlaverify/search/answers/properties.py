@@ -17,7 +17,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, explain_refusal
-from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
+from tlaverify.search.engine.turns import BudgetSpent, Cost, note_progress, pause
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.constants import Strength
@@ -248,6 +248,7 @@ class PropertySearch:
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
         self.progress("deriving the property from its premises")
+        note_progress()  # all premises are proved, so the verdict is near
         model = self.invariants.subject.model
         plan, checked = check_property(
             PropertyPlan(

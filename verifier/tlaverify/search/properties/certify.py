@@ -10,6 +10,7 @@ from tlaverify.check.proofs.draft import OBVIOUS
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import ALL_PASSES, FIRST_PASSES, Effort
+from tlaverify.search.engine.turns import note_progress
 from tlaverify.search.graph.open_steps import prove_open_steps
 from tlaverify.search.graph.trials import CellTrials, is_cut_short
 from tlaverify.search.graph.writer import list_words
@@ -40,6 +41,7 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
         checked = _check(plan, checker)
     if checked.unproved or plan.searched:
         return plan, checked
+    note_progress()  # the proof is complete, and the search for fewer assumptions must not lose it
     for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
         fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
         if fewer.assumed != plan.assumed and not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
