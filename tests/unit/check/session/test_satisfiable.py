@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
 
 # The lemma makes Z3 create successors without end, so no search for a contradiction is ever complete.
 HEAD = r"""---- MODULE Orders ----
@@ -141,3 +142,11 @@ def test_a_proof_in_another_module_may_read_an_assumption_otherwise(
         (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}\n====\n", encoding="utf-8")
     assert run(["check", str(tmp_path / "X.tla"), "--no-cache"]) == 10
     assert "[contradictory]" in capsys.readouterr().err
+
+
+def test_the_library_declares_no_constants() -> None:
+    """The audit does not list the library's ASSUMEs, so an example could miss one under a linked proof."""
+    folder = Path(__file__).parents[4] / "verifier/tlaverify/language/library"
+    modules = [load_module(file).main for file in sorted(folder.glob("*.tla"))]
+    assert len(modules) > 40
+    assert [module.name for module in modules if module.constants] == []

@@ -41,7 +41,7 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
         checked = _check(plan, checker)
     if checked.unproved or plan.searched:
         return plan, checked
-    note_progress()  # the proof is complete, and the search for fewer assumptions must not lose it
+    note_progress()  # the proof is complete, so the search for fewer assumptions gets a new patience
     for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
         fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
         if fewer.assumed != plan.assumed and not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
