@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import signal
 import sys
 from pathlib import Path
 
@@ -95,3 +96,17 @@ def test_a_confirmation_cannot_be_required_without_asking_for_one() -> None:
 def test_without_tlapm_the_error_says_where_to_get_it(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(COMMAND) == 2
     assert "https://github.com/tlaplus/tlapm" in "".join(capsys.readouterr())
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a shell script")
+def test_under_nohup_tlapm_can_still_stop_its_provers(folder: Path) -> None:
+    """tlapm 4600b24 stops a prover with SIGHUP (``unix_kill`` in its src/system.ml)."""
+    script = "#!/bin/sh\n/bin/sh -c 'kill -HUP $$; echo >survived'\n/bin/cat Opinion.txt >&2\necho >ran\n"
+    (folder / "tlapm").write_text(script, encoding="utf-8")
+    (folder / "tlapm").chmod(0o755)
+    before = signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    try:
+        run(COMMAND)
+    finally:
+        signal.signal(signal.SIGHUP, before)
+    assert (folder / "ran").exists() and not (folder / "survived").exists()

@@ -174,6 +174,7 @@ def _ask(module: SelectedModule, first: int, last: int, options: Options) -> Tla
                 encoding="utf-8",
                 errors="replace",
                 start_new_session=True,
+                preexec_fn=_restore_sighup if _ignores_sighup() else None,
             )
         except OSError as error:
             return TlapmReport(problem=f"it cannot be started: {error.strerror}")
@@ -183,6 +184,17 @@ def _ask(module: SelectedModule, first: int, last: int, options: Options) -> Tla
             finally:
                 _stop(process)
     return read_report(output) if process.returncode >= 0 else TlapmReport(problem="it was killed")
+
+
+def _ignores_sighup() -> bool:
+    """Whether this process runs under ``nohup`` or the like.  Its children would inherit that."""
+    return sys.platform != "win32" and signal.getsignal(signal.SIGHUP) is signal.SIG_IGN
+
+
+def _restore_sighup() -> None:
+    """tlapm stops a prover with SIGHUP.  Provers that ignore it pile up, and make later ones time out."""
+    if sys.platform != "win32":
+        signal.signal(signal.SIGHUP, signal.SIG_DFL)
 
 
 def _stop(process: subprocess.Popen[str]) -> None:
