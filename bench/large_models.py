@@ -46,7 +46,7 @@ passed = all(done.finding(check).status.name in ("TRUE_IN_ALL", "WITHIN_CONSTRAI
 print(done.coverage.states if passed else 0, peak() - memory, flush=True)
 os._exit(0)
 """
-AIMS = {"CPU / before": 1.1, "CPU / TLC": 0.5, "memory / before": 1.1, "wall, 2 jobs / 1": 0.65}
+AIMS = {"CPU / before": 1.1, "CPU / TLC": 0.5, "memory / before": 1.0, "wall, 2 jobs / 1": 0.65}
 
 
 @dataclass(frozen=True)
