@@ -8,11 +8,13 @@ Ap(F(_), a) == F(a)
 
 \* c may be any value
 THEOREM Shared01 == ASSUME NEW d PROVE d = c
-<1> DEFINE D == c
-<1>1. D = c OBVIOUS
+<1>1. c = c
+  <2> DEFINE D == c
+  <2>1. D = c OBVIOUS
+  <2>2. QED BY <2>1
 <1>2. QED
-  <2> DEFINE E == d
-  <2>1. E = c OBVIOUS
+  <2> DEFINE D == d
+  <2>1. D = c OBVIOUS
   <2>2. QED BY <2>1
 \* x = 0, 1, ...: two steps give D different meanings
 THEOREM Shared02 == x' = x
