@@ -38,8 +38,8 @@ def diagnostics_of(text: str, folder: Path, capsys: pytest.CaptureFixture[str]) 
     return answers[0]
 
 
-def theorem(assumed: str, proof: str = "BY Endless") -> str:
-    return f"THEOREM ASSUME NEW S, Grows(S), {assumed} PROVE Grows(Step(S))\n{proof}"
+def theorem(assumed: str) -> str:
+    return f"THEOREM ASSUME NEW S, Grows(S), {assumed} PROVE Grows(Step(S)) BY Endless"
 
 
 @pytest.mark.parametrize(

@@ -54,6 +54,7 @@ def with_consistency(
     """
     work = {r.id: r.work for r in results}
     memory = None if caches is None or options.recheck else caches.modules
+    # Only a context without a cached result needs the dependencies, and most runs have none.
     dependencies = cache(partial(_dependencies, batch, results))
     out = []
     for module in batch:

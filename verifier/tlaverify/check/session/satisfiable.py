@@ -71,7 +71,7 @@ def satisfiable_theorems(
             continue
         if outcome.counterexample is not None:
             satisfied.add(name)
-        elif outcome.possible and (question := _refute_the_rest(outcome.possible, contexts[name])):
+        elif outcome.possible and (question := _ask_for_undecided(outcome.possible, contexts[name])):
             questions[name] = question
     answers = ask_quickly(list(questions.values()), options, pool)
     satisfied |= {name for name, question in questions.items() if answers[question.id].proved}
@@ -95,7 +95,7 @@ def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim |
     return claim_of_contradiction(replace(theorem, assumptions=needed))
 
 
-def _refute_the_rest(example: PossibleCounterexample, context: Obligation) -> Obligation | None:
+def _ask_for_undecided(example: PossibleCounterexample, context: Obligation) -> Obligation | None:
     r"""Build ``the constants have these values, ~undecided |- FALSE``; None if a value has no term.
 
     The evaluator cannot decide a quantifier over an infinite set, as in "no path in ``Seq(Node)`` is a
