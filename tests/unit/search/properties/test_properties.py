@@ -15,6 +15,9 @@ from tlaverify import api
 from tlaverify.api.job import Job
 from tlaverify.api.proving import FoundProof
 from tlaverify.frontends.cli.start import run
+from tlaverify.search.answers.ask import InvariantSearch
+from tlaverify.search.engine.turns import BudgetSpent
+from tlaverify.search.properties import certify
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -90,6 +93,26 @@ def test_a_finite_set_is_assumed_and_listed_only_if_the_configuration_has_one(as
     answer = ask("Copy.tla", "-p", "Done", "--budget", "0.03")
     assert (answer["exit"], answer["Done"]["temporal"]["missing"]) == (11, "needs a finite set Files")
     assert ask("Copy.tla", "-p", "Done", "--assume", "IsFiniteSet(Files)")["exit"] == 0
+
+
+@pytest.mark.parametrize(
+    ("module", "function"), [(certify, "check_module"), (InvariantSearch, "find_objection")]
+)
+def test_a_complete_proof_survives_the_end_of_the_budget(
+    ask: Ask, monkeypatch: pytest.MonkeyPatch, module: object, function: str
+) -> None:
+    """The budget ends in the first call after the proof is complete.  No ``--budget`` hits that reliably."""
+
+    def end_budget(*_: object) -> None:
+        monkeypatch.setattr(module, function, original)
+        ended.append(function)
+        raise BudgetSpent
+
+    original, ended = getattr(module, function), []
+    monkeypatch.setattr(certify, "note_progress", lambda: monkeypatch.setattr(module, function, end_budget))
+    done = ask("Copy.tla", "-p", "Done")["Done"]
+    assert ended
+    assert (done["status"], assumed(done)) == ("proved", ["IsFiniteSet(Files)"])
 
 
 @pytest.mark.parametrize(

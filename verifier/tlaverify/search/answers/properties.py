@@ -274,7 +274,10 @@ class PropertySearch:
             open_ = any(isinstance(c, Apply) and c.op == IS_FINITE for goal in goals for c in conjuncts(goal))
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
-        return self._answer(attempt, temporal)
+        try:
+            return self._answer(attempt, temporal)
+        except BudgetSpent:  # the search is over, so its result must not get lost
+            return self._answer(attempt, temporal)
 
 
 def _list_finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:

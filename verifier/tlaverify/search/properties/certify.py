@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
@@ -10,7 +11,7 @@ from tlaverify.check.proofs.draft import OBVIOUS
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.kernel.term import Term
 from tlaverify.search.engine.effort import ALL_PASSES, FIRST_PASSES, Effort
-from tlaverify.search.engine.turns import note_progress
+from tlaverify.search.engine.turns import BudgetSpent, note_progress
 from tlaverify.search.graph.open_steps import prove_open_steps
 from tlaverify.search.graph.trials import CellTrials, is_cut_short
 from tlaverify.search.graph.writer import list_words
@@ -41,11 +42,19 @@ def check_property(plan: PropertyPlan, checker: CellTrials) -> tuple[PropertyPla
         checked = _check(plan, checker)
     if checked.unproved or plan.searched:
         return plan, checked
-    note_progress()  # the proof is complete, so the search for fewer assumptions gets a new patience
-    for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
-        fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
-        if fewer.assumed != plan.assumed and not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
-            plan, checked = fewer, again
+    return _drop_assumptions(plan, checked, checker)
+
+
+def _drop_assumptions(
+    plan: PropertyPlan, checked: Checked, checker: CellTrials
+) -> tuple[PropertyPlan, Checked]:
+    """Drop the assumptions that a complete proof does not need.  If the budget ends, the others stay."""
+    note_progress()  # the proof is complete, so this search gets a new patience
+    with suppress(BudgetSpent):
+        for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
+            fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
+            if fewer.assumed != plan.assumed and not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
+                plan, checked = fewer, again
     return plan, checked
 
 
