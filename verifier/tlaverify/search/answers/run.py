@@ -413,6 +413,8 @@ class _Session:
         budget = self._options.budget
         if len(self._question.properties) == 1:
             scheduler = Scheduler(_NAMED_BUDGET * budget)
+        elif self._question.properties:  # the user waits for each of them, however late it comes
+            scheduler = Scheduler(budget)
         else:
             scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
 
