@@ -52,6 +52,8 @@ def should_mine_first(run: InferenceRun) -> bool:
     typing = run.problem.typing
     if run.problem.model is None:
         return False
+    if run.has_conjectured:  # conjectures go first only where the learner would be slow
+        return True
     if typing.missing or run.shared.learns_slowly or run.has_large_helpers:
         return True
     return run.is_large and (run.has_open_types or not typing.name)
