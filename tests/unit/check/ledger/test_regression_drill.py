@@ -268,6 +268,14 @@ def test_diff_says_it_in_words(workspace):
     assert "Lock!Keep!<1>1/goal is now a different obligation, and proved" in done.stdout
 
 
+def test_only_the_version_of_an_encoding_is_a_change(workspace):
+    """A hint can let an earlier pass succeed than the one in the ledger."""
+    workspace.edit("record/Pairs.json", '"typed-def/', '"typed-sizes/')
+    assert "nothing differs" in workspace.verify("ledger", "check").stdout
+    workspace.edit("record/Pairs.json", '"typed-sizes/', '"typed-sizes/0.')
+    assert "on typed-sizes/0." in workspace.verify("ledger", "diff").stdout
+
+
 def test_a_new_theorem_that_rests_on_an_open_one_is_a_regression(workspace):
     workspace.edit(PAIRS, "====", "LEMMA Open == 1 = 2\n  OMITTED\n====")
     assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 11

@@ -252,9 +252,8 @@ class _Comparison:
             listed = before.get(name)
             if listed is None or not _is_proved(listed) or not _is_proved(line):
                 continue
-            pair = (_prover(listed), _prover(line))
-            if pair[0] != pair[1]:
-                moved.setdefault(pair, []).append(name)
+            if _identify_tools(listed) != _identify_tools(line):
+                moved.setdefault((_prover(listed), _prover(line)), []).append(name)
         for (was, now), names in moved.items():
             shown = f"{names[0]} is" if len(names) == 1 else f"{len(names)} obligations are"
             yield Change("", self.new.module, f"{shown} proved by {now}, was {was}")
@@ -310,6 +309,14 @@ def _is_proved(line: ObligationLine) -> bool:
 def _find_missing_confirmations(line: ObligationLine) -> frozenset[str]:
     """The parts of a requested confirmation that are missing."""
     return frozenset(part for part in line.confirmed.split(", ") if part in ("no solver", "no encoding"))
+
+
+def _identify_tools(line: ObligationLine) -> tuple[str, str, str]:
+    """The solver, its version, and the version of the encoder.
+
+    Which encoding succeeds first depends on the hints and the cache, so it is no change of the project.
+    """
+    return line.solver, line.version, line.encoding.partition("/")[2]
 
 
 def _prover(line: ObligationLine) -> str:
