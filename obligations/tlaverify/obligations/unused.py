@@ -39,7 +39,7 @@ class CitableFact:
 
 
 class Around:
-    """The last ``MAX_FACTS`` facts that a module states before a proof."""
+    """The ASSUMEs before a proof, and the last ``MAX_FACTS`` facts that its module states there."""
 
     def __init__(self, facts: Sequence[CitableFact]) -> None:
         self._facts: Final = facts
@@ -79,8 +79,11 @@ NO_FACTS = Around(())
 
 
 def imported_facts(module: ModuleInfo) -> tuple[CitableFact, ...]:
-    """The last ``MAX_FACTS`` facts of extended and instantiated modules; those of the library come first."""
-    return tuple(_imported_facts(module))[-MAX_FACTS:]
+    """The facts of extended and instantiated modules that advice considers; the library's come first."""
+    named = tuple(_imported_facts(module))
+    known = {id(fact.entry) for fact in named}
+    inherited = (a for a in module.assumes if a.module != module.name and not a.library)
+    return _limit((*named, *(CitableFact(a, "") for a in inherited if id(a) not in known)))
 
 
 def _imported_facts(module: ModuleInfo) -> Iterator[CitableFact]:
@@ -98,5 +101,11 @@ def _imported_facts(module: ModuleInfo) -> Iterator[CitableFact]:
 
 
 def with_fact(facts: tuple[CitableFact, ...], entry: FactEntry, name: str) -> tuple[CitableFact, ...]:
-    """The last ``MAX_FACTS`` facts after one more theorem or assumption."""
-    return (*facts, CitableFact(entry, name))[-MAX_FACTS:]
+    """The facts that advice considers after one more theorem or assumption."""
+    return _limit((*facts, CitableFact(entry, name)))
+
+
+def _limit(facts: tuple[CitableFact, ...]) -> tuple[CitableFact, ...]:
+    """The last ``MAX_FACTS`` facts, and the user's earlier ASSUMEs: a counterexample must satisfy all."""
+    earlier = (fact for fact in facts[:-MAX_FACTS] if fact.entry.assumed and not fact.entry.library)
+    return (*earlier, *facts[-MAX_FACTS:])

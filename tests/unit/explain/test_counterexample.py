@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Sequence
 from functools import cache, partial
 from pathlib import Path
 
 import pytest
 
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
     find_counterexample,
@@ -165,6 +167,50 @@ def test_none_for_what_holds(text: str, name: str, tmp_path: Path) -> None:
 
 def test_none_where_only_an_assumption_was_not_cited(tmp_path: Path) -> None:
     assert find_counterexample(obligation(COUNTER, "NeedsAssumption", tmp_path)) is None
+
+
+@pytest.mark.parametrize("name", ["", "Large =="])
+@pytest.mark.parametrize("lemmas", [0, 120])
+@pytest.mark.parametrize("is_extended", [False, True])
+def test_a_counterexample_satisfies_each_assume(
+    name: str, lemmas: int, is_extended: bool, tmp_path: Path
+) -> None:
+    """Also an ASSUME without a name, in another module, or before more facts than the advice considers."""
+    facts = ["CONSTANT N", f"ASSUME {name} N \\in Nat /\\ N > 1"]
+    facts += (f"LEMMA L{n} == {n} \\in Nat" for n in range(lemmas))
+    if is_extended:
+        base = ["---- MODULE Base ----", "EXTENDS Naturals", *facts, "===="]
+        (tmp_path / "Base.tla").write_text("\n".join(base), encoding="utf-8")
+    head = ["EXTENDS Base"] if is_extended else ["EXTENDS Naturals", *facts]
+    theorems = ["THEOREM Holds == N # 0 OBVIOUS", "THEOREM Fails == N # 2 OBVIOUS"]
+    text = "\n".join(["---- MODULE Sizes ----", *head, *theorems, "===="])
+    assert find_counterexample(obligation(text, "Holds", tmp_path)) is None
+    false = obligation(text, "Fails", tmp_path)
+    assert values(check(find_counterexample(false), false)) == {"N": "2"}
+
+
+LEASE_STEP = r"""
+---- MODULE LeaseStep ----
+EXTENDS LeaseElection
+Inv == /\ TypeOK /\ LeaderHoldsLease
+       /\ \A n \in Nodes : seen[n] # NULL /\ lease # seen[n] => lease.version # seen[n].version
+       /\ \A n \in Nodes : deadline[n] <= lease.expires
+       /\ lease.holder # NULL => lease.holder \in Nodes /\ lease.fence = token[lease.holder]
+       /\ \A n \in Nodes : deadline[n] <= now + TTL
+THEOREM Kept == ASSUME Inv, NEW n \in Nodes, AcquireOrRenew(n) PROVE LeaderHoldsLease'
+  BY DEF Inv, TypeOK, LeaderHoldsLease, AcquireOrRenew, Acting, Clock, CanTake, LeaseRecord
+====
+"""
+
+
+@pytest.mark.parametrize("naturals", [3, 4, 5])
+def test_a_constant_without_a_type_can_be_compared_with_a_record(naturals: int, tmp_path: Path) -> None:
+    """TLA+ does not say whether a record equals a number, so NULL must be a model value."""
+    shutil.copy(Path(__file__).parents[2] / "data/reviews/lease/LeaseElection.tla", tmp_path)
+    about = obligation(LEASE_STEP, "Kept", tmp_path)
+    sizes = tuple((symbol, 1) for symbol in about.declared if symbol.name == "MaxSkew")
+    found = check(find_counterexample(about, [SearchBounds(2, naturals, sizes=sizes)], candidates=0), about)
+    assert found.scope.naturals == naturals
 
 
 def test_what_a_scope_may_take_is_counted(tmp_path: Path) -> None:

@@ -131,6 +131,8 @@ class Unknowns:
         self._type_facts: Final = TypeFacts(facts, goal, definitions)
         self.free_sets = False
         self.sizes: list[Lit] = []
+        self.as_model_values: list[Lit] = []
+        """The literals that give a model value to each constant without a type, such as ``NULL``."""
         self._wide = False
         self._open: list[Symbol] = []
         self.grounder.operators = self._operator
@@ -222,7 +224,9 @@ class Unknowns:
 
     def _add(self, symbol: Symbol, fact: tuple[str, Term] | None) -> None:
         if symbol.kind is Kind.CONSTANT:
-            self.grounder.constants[symbol] = self._unknown(fact, self.now)
+            unknown = self.grounder.constants[symbol] = self._unknown(fact, self.now)
+            if fact is None and isinstance(unknown, Choice):
+                self.as_model_values += (-lit for v, lit in unknown.items.items() if not isinstance(v, Model))
             return
         before = len(self.memberships)
         if fact is None and self._type_facts.is_set(symbol):

@@ -365,7 +365,7 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
 
 
 def _confirmed_model(
-    unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool]
+    unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool], is_retry: bool = False
 ) -> frozenset[Lit] | None:
     """Find a model that the evaluator confirms, preferring small sets in the state."""
     best: frozenset[Lit] | None = None
@@ -392,7 +392,11 @@ def _confirmed_model(
         if best is None or number < enough:
             best, enough = true, number
     if best is None:
-        return None
+        if is_retry or not unknowns.as_model_values:
+            return None
+        # The solver may stick to NULL = 3, although the evaluator cannot compare that with a record.
+        solver.require(unknowns.as_model_values)
+        return _confirmed_model(unknowns, solver, good, is_retry=True)
     small = solver.minimised(best, [*unknowns.sizes, *unknowns.memberships])
     return small if good(small) else best
 
