@@ -76,7 +76,7 @@ Counts == x = Cardinality(taken)
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_step_that_counts_cites_lemmas_about_elements(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -85,6 +85,18 @@ def test_a_step_that_counts_cites_lemmas_about_elements(
     assert run(["infer", "Seats.tla", "--property", "Counts", "--write", "--jobs", "1"]) == 0
     text = Path("SeatsProof.tla").read_text(encoding="utf-8")
     assert "BY Finite, SubsetSizes, EqualSizes" in text and "OneElementMore" not in text
+
+
+@pytest.mark.slow
+def test_a_step_that_counts_is_written_although_the_library_clashes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Seats.tla").write_text(
+        SEATS.replace("====", "FS_EmptySet == 0\nRange == 1\n===="), encoding="utf-8"
+    )
+    assert run(["infer", "Seats.tla", "--property", "Counts", "--write", "--jobs", "1"]) == 0
+    assert run(["check", "SeatsProof.tla", "--jobs", "1"]) == 0
 
 
 @pytest.mark.parametrize(

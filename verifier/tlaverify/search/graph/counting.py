@@ -37,7 +37,7 @@ Each such failure takes seconds, and the proof is valid without the change.
 
 def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
     """Change the steps of the inductions that count a set in the state, if they stay proved."""
-    if "FiniteSetTheorems" not in outline.extends:
+    if not any(counts_state(row.formula, graph.system.definitions) for row in graph.rows.values()):
         return
     equal, subsets = _add_lemmas(graph, outline)
     old, new = {}, {}
@@ -66,6 +66,8 @@ def _add_lemmas(graph: ProofGraph, outline: Outline) -> list[str]:
     template = (files(__package__) / "counting_proof.txt").read_text(encoding="utf-8")
     for unit in template_units(template, names | variables):
         outline.above[unit.name] = replace(unit, comment=Comment.COUNTING)
+    # Our encodings know the basic facts, so no step may have cited this module yet.
+    outline.libraries.update(dict.fromkeys((*names.values(), "FS_EmptySet"), ("FiniteSetTheorems",)))
     return list(names.values())
 
 
