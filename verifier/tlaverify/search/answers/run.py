@@ -89,7 +89,7 @@ _RUN_SECONDS: Final = 75.0
 A user still waits for that; ``verify check`` is for longer runs.
 """
 _NAMED_BUDGET: Final = 5.0
-"""A search for one named property gets this many budgets, because no other answer waits for it.
+"""The searches for named properties share this many budgets, because the user waits for each of them.
 
 With 3.5, the hardest research protocol gets its invariant, but no proof of it.
 """
@@ -411,10 +411,8 @@ class _Session:
         """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
         checks = checks if self._options.prove else ()
         budget = self._options.budget
-        if len(self._question.properties) == 1:
+        if self._question.properties:
             scheduler = Scheduler(_NAMED_BUDGET * budget)
-        elif self._question.properties:  # the user waits for each of them, however late it comes
-            scheduler = Scheduler(budget)
         else:
             scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
 

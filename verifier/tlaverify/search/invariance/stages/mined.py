@@ -25,6 +25,7 @@ from tlaverify.search.infer.mining.walks import (
     walk_to_numerals,
 )
 from tlaverify.search.infer.problem.dependencies import get_dependencies
+from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.candidates import propose_lemmas, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
@@ -52,7 +53,7 @@ def should_mine_first(run: InferenceRun) -> bool:
     typing = run.problem.typing
     if run.problem.model is None:
         return False
-    if run.has_conjectured:  # conjectures go first only where the learner would be slow
+    if find_folds(run.problem.related, run.problem.system):  # a circuit must unroll each of them
         return True
     if typing.missing or run.shared.learns_slowly or run.has_large_helpers:
         return True
