@@ -20,6 +20,7 @@ SCRIPTS: Final = {
         "throughput": "count the states that TLC and we find in a minute of industrial models",
         "inductive": "measure verify inductive after a change of one conjunct",
         "calibration": "compare the units of the budget with CPU time",
+        "passes": "count what each pass of the portfolio proves, for docs/budgets.md",
     },
     "Success rates": {
         "corpus": "check every module with proofs below a folder",
