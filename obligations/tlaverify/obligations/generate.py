@@ -23,7 +23,13 @@ from tlaverify.obligations.cite import cite, hide, stated
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
-from tlaverify.obligations.unused import Around, CitableFact, imported_facts, with_fact
+from tlaverify.obligations.unused import (
+    Around,
+    CitableFact,
+    imported_facts,
+    with_fact,
+    with_inherited_assumes,
+)
 from tlaverify.obligations.visibility import formula_names, nameless_in_lets
 
 _TRUE = builtin("TRUE")
@@ -176,7 +182,8 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
             yield ProofContext(own, module, unit, state, raw)
             state = after
         elif isinstance(unit, NestedUnit):
-            yield from _contexts(unit.module, state)
+            around = with_inherited_assumes(state.around, unit.module)
+            yield from _contexts(unit.module, replace(state, around=around))
 
 
 def _initial_context(module: ModuleInfo, unit: TheoremUnit, state: _State) -> Context:

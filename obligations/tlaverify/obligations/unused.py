@@ -80,10 +80,19 @@ NO_FACTS = Around(())
 
 def imported_facts(module: ModuleInfo) -> tuple[CitableFact, ...]:
     """The facts of extended and instantiated modules that advice considers; the library's come first."""
-    named = tuple(_imported_facts(module))
-    known = {id(fact.entry) for fact in named}
+    return with_inherited_assumes(tuple(_imported_facts(module)), module)
+
+
+def with_inherited_assumes(facts: tuple[CitableFact, ...], module: ModuleInfo) -> tuple[CitableFact, ...]:
+    """The facts, and the further ASSUMEs of the modules that ``module`` extends."""
+    known = {id(fact.entry) for fact in facts}
     inherited = (a for a in module.assumes if a.module != module.name and not a.library)
-    return _limit((*named, *(CitableFact(a, "") for a in inherited if id(a) not in known)))
+    new = (
+        CitableFact(a, a.name if module.scope.lookup(a.name) is a else "")
+        for a in inherited
+        if id(a) not in known
+    )
+    return _limit((*facts, *new))
 
 
 def _imported_facts(module: ModuleInfo) -> Iterator[CitableFact]:

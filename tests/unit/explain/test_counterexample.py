@@ -169,21 +169,21 @@ def test_none_where_only_an_assumption_was_not_cited(tmp_path: Path) -> None:
     assert find_counterexample(obligation(COUNTER, "NeedsAssumption", tmp_path)) is None
 
 
-@pytest.mark.parametrize("name", ["", "Large =="])
+@pytest.mark.parametrize(
+    "assume", [r"ASSUME N \in Nat /\ N > 1", "ASSUME IsLarge", "ASSUME Large == IsLarge"]
+)
 @pytest.mark.parametrize("lemmas", [0, 120])
-@pytest.mark.parametrize("is_extended", [False, True])
-def test_a_counterexample_satisfies_each_assume(
-    name: str, lemmas: int, is_extended: bool, tmp_path: Path
-) -> None:
+@pytest.mark.parametrize("place", ["own", "extended", "extended by a nested module"])
+def test_a_counterexample_satisfies_each_assume(assume: str, lemmas: int, place: str, tmp_path: Path) -> None:
     """Also an ASSUME without a name, in another module, or before more facts than the advice considers."""
-    facts = ["CONSTANT N", f"ASSUME {name} N \\in Nat /\\ N > 1"]
-    facts += (f"LEMMA L{n} == {n} \\in Nat" for n in range(lemmas))
-    if is_extended:
-        base = ["---- MODULE Base ----", "EXTENDS Naturals", *facts, "===="]
-        (tmp_path / "Base.tla").write_text("\n".join(base), encoding="utf-8")
-    head = ["EXTENDS Base"] if is_extended else ["EXTENDS Naturals", *facts]
-    theorems = ["THEOREM Holds == N # 0 OBVIOUS", "THEOREM Fails == N # 2 OBVIOUS"]
-    text = "\n".join(["---- MODULE Sizes ----", *head, *theorems, "===="])
+    facts = ["EXTENDS Naturals", "CONSTANT N", r"IsLarge == N \in Nat /\ N > 1", assume]
+    facts += (rf"LEMMA L{n} == {n} \in Nat" for n in range(lemmas))
+    (tmp_path / "Base.tla").write_text("\n".join(["---- MODULE Base ----", *facts, "===="]), encoding="utf-8")
+    body = [*facts] if place == "own" else ["EXTENDS Base"]
+    body += ["THEOREM Holds == N # 0 OBVIOUS", "THEOREM Fails == N # 2 OBVIOUS"]
+    if "nested" in place:
+        body = ["---- MODULE Inner ----", *body, "===="]
+    text = "\n".join(["---- MODULE Sizes ----", *body, "===="])
     assert find_counterexample(obligation(text, "Holds", tmp_path)) is None
     false = obligation(text, "Fails", tmp_path)
     assert values(check(find_counterexample(false), false)) == {"N": "2"}

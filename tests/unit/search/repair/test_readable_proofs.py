@@ -88,14 +88,14 @@ def test_a_step_that_counts_cites_lemmas_about_elements(
 
 
 @pytest.mark.slow
-def test_a_step_that_counts_is_written_although_the_library_clashes(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("definition", ["FS_EmptySet == 0", "Range(n) == 1..n"])
+def test_a_step_that_counts_does_without_a_library_that_clashes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, definition: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("Seats.tla").write_text(
-        SEATS.replace("====", "FS_EmptySet == 0\nRange == 1\n===="), encoding="utf-8"
-    )
+    Path("Seats.tla").write_text(SEATS.replace("====", f"{definition}\n===="), encoding="utf-8")
     assert run(["infer", "Seats.tla", "--property", "Counts", "--write", "--jobs", "1"]) == 0
+    assert "FiniteSetTheorems" not in Path("SeatsProof.tla").read_text(encoding="utf-8")
     assert run(["check", "SeatsProof.tla", "--jobs", "1"]) == 0
 
 

@@ -16,7 +16,7 @@ from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
-from tlaverify.kernel.mentions import mentions_next, reached
+from tlaverify.kernel.mentions import mentions_next, reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
@@ -24,7 +24,7 @@ from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
-from tlaverify.obligations.replace import symbols_of, terms_of
+from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.incremental import LocalContext, Open
 
 SCOPES: Final = (
@@ -360,7 +360,8 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
     return [
         (h.name, h.statement)
         for h in obligation.uncited_assumptions
-        if isinstance(h.statement, Term) and own & symbols_of(h.statement)
+        if isinstance(h.statement, Term)
+        and not own.isdisjoint(symbols_in(h.statement, obligation.definitions))
     ]
 
 

@@ -24,7 +24,7 @@ from tlaverify.search.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.search.graph.graph import ProofGraph
 from tlaverify.search.graph.outline import Outline
 from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import replace_leaves
+from tlaverify.search.graph.writer import replace_leaves, write_proof
 from tlaverify.search.infer.problem.counting import counts_state
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
@@ -47,7 +47,11 @@ def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials
             old[obligation.step], new[obligation.step] = leaf, proof
     if not new:
         return
+    warnings = _count_warnings(graph, outline, trials)
     replace_leaves(graph, outline, new, {})
+    if _count_warnings(graph, outline, trials) > warnings:  # the library has a name of the user's, as Range
+        replace_leaves(graph, outline, old, {})
+        return
     changed = [obligation for obligation, _ in trials.list_leaves(graph, outline) if obligation.step in new]
     failures = 0
     for obligation, first in zip(changed, trials.run(changed, FIRST_PASSES), strict=True):
@@ -56,6 +60,10 @@ def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials
         else:
             failures += 1
     replace_leaves(graph, outline, old, {})
+
+
+def _count_warnings(graph: ProofGraph, outline: Outline, trials: CellTrials) -> int:
+    return len(trials.read(write_proof(graph, outline, with_numbers=False).text()).warnings)
 
 
 def _add_lemmas(graph: ProofGraph, outline: Outline) -> list[str]:
