@@ -189,6 +189,24 @@ def test_a_counterexample_satisfies_each_assume(assume: str, lemmas: int, place:
     assert values(check(find_counterexample(false), false)) == {"N": "2"}
 
 
+@pytest.mark.parametrize(
+    "assumes",
+    [
+        r"ASSUME N \in Nat /\ N >= 10",
+        r"ASSUME IsFiniteSet(S) /\ N \in Nat /\ 2 * N > Cardinality(S)",
+        r"ASSUME N = 1 /\ Q # {} /\ (\A q \in Q : q \subseteq S) /\ \A p, q \in Q : p \cap q # {}",
+        "ASSUME S = S " * 12
+        + r"ASSUME N \in Nat /\ N > 1 /\ Q \in SUBSET SUBSET (1..3) /\ Cardinality(Q) = 7",
+    ],
+)
+def test_usual_assumes_leave_a_counterexample_only_for_the_false_step(assumes: str, tmp_path: Path) -> None:
+    head = ["---- MODULE Usual ----", "EXTENDS Naturals, FiniteSets", "CONSTANTS N, S, Q", assumes]
+    text = "\n".join([*head, "THEOREM Holds == N # 0 OBVIOUS", "THEOREM Fails == N = 0 OBVIOUS", "===="])
+    assert find_counterexample(obligation(text, "Holds", tmp_path)) is None
+    false = obligation(text, "Fails", tmp_path)
+    assert check(find_counterexample(false), false).undecided == ()
+
+
 LEASE_STEP = r"""
 ---- MODULE LeaseStep ----
 EXTENDS LeaseElection

@@ -19,6 +19,7 @@ from tlaverify.kernel.term import (
     Str,
     Symbol,
     Term,
+    builtin,
     is_builtin,
     is_builtin_of,
 )
@@ -100,7 +101,21 @@ class TypeFacts:
                     and not is_primed(right)
                 ):
                     return fact.op.name, right
-        return self._pointwise_typing(symbol, facts)
+        return self._pointwise_typing(symbol, facts) or self._family_typing(symbol, facts)
+
+    def _family_typing(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
+        r"""Read ``\A q \in Quorum : q \subseteq S`` as ``Quorum \subseteq SUBSET S``, for a constant."""
+        for fact in facts if symbol.kind is Kind.CONSTANT else ():
+            if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
+                continue
+            (bound,), body = open_bind(fact)
+            if bound.domain is None or not is_symbol(bound.domain, symbol):
+                continue
+            for member, base in (part.args for part in conjuncts(body) if is_builtin(part, "\\subseteq")):
+                used = symbols_in(base, self.definitions)
+                if is_symbol(member, bound.symbol) and symbol not in used and bound.symbol not in used:
+                    return "\\subseteq", builtin("SUBSET", base)
+        return None
 
     def _pointwise_typing(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
         r"""Find a fact ``\A x \in S : f[x] \in T`` about f; return ``("pointwise", [x \in S |-> T])``."""
@@ -146,6 +161,12 @@ class TypeFacts:
             for t in subterms(whole):
                 if isinstance(t, Bind) and any(
                     b.domain is not None and is_symbol(b.domain, symbol) for b in t.bounds
+                ):
+                    return True
+                if (
+                    isinstance(t, Apply)
+                    and t.op.name in ("IsFiniteSet", "Cardinality")
+                    and any(is_symbol(a, symbol) for a in t.args)
                 ):
                     return True
                 if is_builtin_of(t, OPERATORS):

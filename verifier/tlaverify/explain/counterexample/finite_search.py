@@ -42,7 +42,6 @@ _MAX_GATES: Final = 600_000
 _MAX_STEPS: Final = 2_000_000
 """Step limit for collecting an obligation's terms. The tests need 2,048."""
 _MAX_TRIES: Final = 10
-_MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
 _DEEP_RECURSION: Final = 400
@@ -178,7 +177,8 @@ class _FiniteSearch:
         free = self._scopes_of_free(scopes[0])
         wider = _scopes_of_numerals(numerals, scopes)
         also = [replace(s, free=2) for s in wider if free]
-        for scope in (scopes[0], *free, *scopes[1:], *wider, *also, *self._scopes_of_orders(scopes)):
+        assumed = (*self._scopes_of_orders(scopes), *self._scopes_of_bounds([*scopes, *wider]))
+        for scope in (scopes[0], *free, *scopes[1:], *wider, *also, *assumed):
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
                 continue
             try:
@@ -215,6 +215,12 @@ class _FiniteSearch:
         sizes = tuple({constants[smaller]: 1 for smaller, _ in orders}.items())
         return [replace(scopes[0], naturals=3, sizes=sizes)] if sizes else []
 
+    def _scopes_of_bounds(self, scopes: Sequence[SearchBounds]) -> tuple[SearchBounds, ...]:
+        """A scope for an uncited ASSUME such as ``Timeout >= 10``, which may exclude all the others."""
+        wholes = reached((t for _, t in self.extra), self.obligation.definitions)
+        numerals = [t.value for whole in wholes for t in subterms(whole) if isinstance(t, Num)]
+        return _scopes_of_numerals(numerals, scopes)[:1]
+
     def _scopes_of_free(self, scope: SearchBounds) -> tuple[SearchBounds, ...]:
         """Scopes that allow variables to change if the step does not determine their next value."""
         obligation = self.obligation
@@ -242,7 +248,7 @@ class _FiniteSearch:
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
         asserted = [formula_of(unknowns, f).holds for f in stated]
-        for _, t in self.extra[:_MAX_ASSUMPTIONS]:
+        for _, t in self.extra:
             truth_of = formula_of(unknowns, t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
         asserted.append(formula_of(unknowns, opened.goal).fails)
