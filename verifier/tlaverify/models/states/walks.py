@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
 from typing import Final
 
 from tlaverify.models.states.explore import Reached, State
@@ -13,6 +14,8 @@ _LONG_WALK_STEPS: Final = 60
 _SHORT_WALK_STEPS: Final = 12
 _UNVISITED_STRIDE: Final = 12
 """A walk also keeps one in this many of the successors that it computes but does not visit."""
+_MAX_SUCCESSORS: Final = 5_000
+"""A walk ends in a state with so many.  If an action picks a subset of the messages, they keep doubling."""
 
 
 def random_walk(state: State, length: int, step: Callable[[State], State | None]) -> Iterator[State]:
@@ -34,7 +37,9 @@ def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[Stat
     def step(state: State) -> State | None:
         seen[state] = None
         if (after := known.get(state)) is None:
-            every = list(instance.successors(state))
+            every = list(islice(instance.successors(state), _MAX_SUCCESSORS))
+            if len(every) == _MAX_SUCCESSORS:
+                every = []
             after = known[state] = [s for s in dict.fromkeys(every) if s != state and keep(s)]
             seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _UNVISITED_STRIDE))))
         return choose.choice(after) if after else None
