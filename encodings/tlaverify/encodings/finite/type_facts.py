@@ -163,6 +163,7 @@ class TypeFacts:
                     b.domain is not None and is_symbol(b.domain, symbol) for b in t.bounds
                 ):
                     return True
+                # The library defines these two, so OPERATORS does not have the kinds of their arguments.
                 if (
                     isinstance(t, Apply)
                     and t.op.name in ("IsFiniteSet", "Cardinality")
