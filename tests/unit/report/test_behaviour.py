@@ -14,7 +14,7 @@ from tlaverify.explain.render.picture import Message, Picture, picture_of
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.read import read_system
-from tlaverify.models.traces.trace import find_trace
+from tlaverify.models.traces.trace import search_instance
 from tlaverify.report.html.behaviour import behaviour_picture
 
 VOTES = r"""---- MODULE Votes ----
@@ -45,7 +45,7 @@ Low == x < 2
 def picture(folder: Path, name: str, text: str, predicate: str) -> Picture:
     (folder / f"{name}.tla").write_text(text, encoding="utf-8")
     module = load_module(folder / f"{name}.tla").main
-    found = find_trace(read_goal(module, predicate).term, small_instances(read_system(module), 2))
+    found = search_instance(read_goal(module, predicate).term, small_instances(read_system(module), 2)[0])
     assert found.trace is not None
     return picture_of(found.trace)
 

@@ -7,11 +7,10 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
-from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
@@ -24,8 +23,7 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.checker import ModelChecker
-from tlaverify.models.modelcheck.instances import evaluate_assumptions
-from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.instances import SIZES, check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State
@@ -38,9 +36,6 @@ from tlaverify.models.systems.read import Claim
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.inductive import read_invariant
 from tlaverify.models.traces.trace import LIMIT, Trace
-
-SIZES: Final = (2, 3)
-"""Two elements show most faults of a protocol, and quorums that differ from the whole set need three."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -59,7 +54,7 @@ class ClaimSearch:
     @property
     def trace(self) -> Trace | None:
         """A behaviour that violates the invariant, and depends on no condition."""
-        return _unconditional_trace(self.finding)
+        return self.finding.unconditional_trace
 
     def lines(self, width: int = WIDTH) -> list[str]:
         """The result as text; empty if nothing was found out."""
@@ -94,19 +89,14 @@ def theorem_id(step: str) -> str:
 
 
 def search_claim(
-    module: ModuleInfo,
-    theorem: TheoremUnit,
-    found: Counterexample | None = None,
-    limit: int = LIMIT,
-    sizes: Sequence[int] = SIZES,
+    module: ModuleInfo, theorem: TheoremUnit, found: Counterexample | None = None, limit: int = LIMIT
 ) -> ClaimSearch | None:
     """Explore small instances and evaluate the theorem's invariant in every state.
 
     The first instance has the counterexample's constants, the second those of the TLC configuration beside
-    the module. The others have sets of the given sizes.
+    the module. The others are the usual small instances.
 
     limit  the largest number of states for each instance.
-    sizes  the numbers of elements of the sets.
 
     None if the theorem does not state an invariant of a transition system.
     """
@@ -114,60 +104,31 @@ def search_claim(
     if known is None:
         return None
     claim, system = known
-    instances, refusal = _make_instances(system, found, sizes)
-    if not instances:
-        return ClaimSearch(claim, Finding(Status.NOT_CHECKED, reason=refusal))
     check = Check(CheckKind.INVARIANT, theorem.id, claim.invariant)
-    findings: list[Finding] = []
+    own: Sequence[Instance] = ()
+    configured: Sequence[Instance] = ()
+    with suppress(DiagnosticError, RecursionError):
+        if found is not None:
+            constants = {c: found.constants[c] for c in system.constants if c in found.constants}
+            own = small_instances(system, SIZES[0], constants)[:1]
+    with suppress(DiagnosticError, RecursionError):
+        configured = _configured_instances(system)
     reached = None
-    for instance in instances:
-        finding, states = _explore(instance, check, limit)
-        if _unconditional_trace(finding) is not None:
-            return ClaimSearch(claim, finding)
-        if instance is instances[0] and found is not None and found.next_state:
-            reached = _is_reached(found, system, states, finding)
-        findings.append(finding)
-    # A conditional violation says more than explored states, and these say more than a refusal.
-    best = max(findings, key=lambda f: (f.violation is not None, f.status is not Status.NOT_CHECKED))
-    return ClaimSearch(claim, best, reached)
 
+    def on_explored(checker: ModelChecker) -> None:
+        nonlocal reached
+        if found is not None and found.next_state and checker.model.instance in own:
+            states = checker.some_states(checker.coverage.states + 1)
+            reached = _is_reached(found, system, states, checker.finding(check))
 
-def _make_instances(
-    system: TransitionSystem, found: Counterexample | None, sizes: Sequence[int]
-) -> tuple[list[Instance], str]:
-    """The instances to explore, and the first reason for which some could not be made."""
-    makers: list[Callable[[], Sequence[Instance]]] = []
-    if found is not None:
-        given = {c: found.constants[c] for c in system.constants if c in found.constants}
-        makers.append(lambda: small_instances(system, sizes[0], given)[:1])
-    makers.append(partial(_configured_instances, system))
-    makers += (partial(small_instances, system, size) for size in sizes)
-    instances: list[Instance] = []
-    refusal = ""
-    for make in makers:
-        try:
-            instances += make()
-        except (DiagnosticError, RecursionError) as error:
-            refusal = refusal or str(error)
-    return instances, refusal
-
-
-def _explore(instance: Instance, check: Check, limit: int) -> tuple[Finding, list[State]]:
-    """The finding of the check, and the states that were explored."""
-    assumptions = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
-    if assumptions.false:
-        return Finding(Status.NOT_CHECKED, reason=assumptions.false), []
-    checker = ModelChecker(FiniteModel(instance), [check], (*assumptions.undecided, *assumptions.about_run))
-    checker.explore(limit, sparingly=True)
-    finding = checker.finding(check)
+    (finding,) = check_small_instances(
+        system, [check], limit, [*own, *configured], sparingly=True, on_explored=on_explored
+    )
+    if finding.unconditional_trace is not None:
+        return ClaimSearch(claim, finding)
     if finding.failed and finding.status is Status.TRUE_SO_FAR:  # an error has hidden some states
-        return Finding(Status.NOT_CHECKED, reason=finding.coverage.stopped), []
-    return finding, checker.some_states(checker.coverage.states + 1)
-
-
-def _unconditional_trace(finding: Finding) -> Trace | None:
-    violation = finding.violation
-    return None if violation is None or violation.trace.given else violation.trace
+        finding = Finding(Status.NOT_CHECKED, reason=finding.coverage.stopped)
+    return ClaimSearch(claim, finding, reached)
 
 
 def _is_reached(

@@ -70,7 +70,7 @@ def _findings(
     system: TransitionSystem, check: Check, models: Iterable[ConfiguredModel], states: int
 ) -> Iterator[Finding]:
     with suppress(DiagnosticError):
-        yield check_small_instances(system, check, states)
+        yield from check_small_instances(system, [check], states)
     module = system.module
     for model in (m.model for m in models if m.model.module.name in (module.name, *module.all_extends)):
         program = replace(model.program, modules={**model.program.modules, module.name: module}, main=module)

@@ -80,7 +80,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
     out = []
     for theorem, info in list(found.items())[:_MAX_FAILED_STEPS]:
         try:
-            claimed = search_claim(info, theorem, None, _MAX_STATES, (2,))
+            claimed = search_claim(info, theorem, None, _MAX_STATES)
         except Exception:  # a defect here must not hide the run's results
             continue
         if claimed is not None and claimed.trace is not None:

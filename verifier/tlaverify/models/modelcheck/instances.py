@@ -2,25 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import chain
 from typing import Final
 
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.meter import uninterrupted
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.checks import not_checked
 from tlaverify.models.modelcheck.fairness import lacks_fair_behaviour
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
-from tlaverify.models.modelcheck.results import Check, Finding, Status
+from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
 
+SIZES: Final = (2, 3)
+"""The numbers of elements in the constant sets of small instances.
+
+Two show most races, and quorums that differ from the whole set need three.
+"""
 _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
@@ -80,34 +88,78 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
 
 
 def check_small_instances(
-    system: TransitionSystem, check: Check, limit: int, instances: Sequence[Instance] = ()
-) -> Finding:
-    """The first violation in a small instance, or else the finding in the last one.
+    system: TransitionSystem,
+    checks: Sequence[Check],
+    limit: int,
+    given: Sequence[Instance] = (),
+    *,
+    only_given: bool = False,
+    sparingly: bool = False,
+    on_violation: Callable[[Check, Finding], None] = lambda *_: None,
+    on_explored: Callable[[ModelChecker], None] = lambda _: None,
+) -> list[Finding]:
+    """Look for a violation of each check in small instances.  Returns the most telling finding of each.
 
-    limit  the number of states to explore in each instance.
-    instances  those to explore instead of the smallest ones.
+    limit         the number of states to explore in each instance.
+    given         instances to explore before those of the ``SIZES``, or with ``only_given`` instead of them.
+    sparingly     as in ``ModelChecker.explore``.
+    on_violation  is called at once.  A violation under a condition may be followed by a better one.
+    on_explored   is called after each instance.
     """
-    try:
-        instances = instances or small_instances(system, 2)
-    except NotExplored as error:
-        return Finding(Status.NOT_CHECKED, reason=error.reason, place=error.place, hints=error.hints)
-    finding = Finding(Status.NOT_CHECKED, reason="there is no small instance")
-    for instance in instances:
+    findings: dict[Check, list[Finding]] = {check: [] for check in checks}
+    refusals: list[Finding] = []
+    open_ = [*findings]
+    for instance in chain(given, () if only_given or not checks else _choose_instances(system, refusals)):
         values = evaluate_assumptions(instance, (a.hypothesis for a in system.assumptions))
-        if not values.false:
-            checker = ModelChecker(FiniteModel(instance), [check], values.undecided)
-            checker.explore(limit)
-            if finding.violation is None or checker.finding(check).status is Status.VIOLATED:
-                finding = checker.finding(check)
-        if finding.status is Status.VIOLATED:
+        if values.false:
+            refusals.append(Finding(Status.NOT_CHECKED, reason=values.false, place=values.place))
+            continue
+        checker = ModelChecker(FiniteModel(instance), open_, values.undecided, on_violation)
+        checker.explore(limit, sparingly)
+        on_explored(checker)
+        for check in open_:
+            findings[check].append(checker.finding(check))
+        open_ = [check for check in open_ if findings[check][-1].unconditional_trace is None]
+        if not open_:
             break
-    return finding
+    refusals.append(Finding(Status.NOT_CHECKED, reason="there is no small instance"))
+    return [max(findings[check], key=_rank_finding, default=refusals[0]) for check in checks]
+
+
+def _choose_instances(system: TransitionSystem, refusals: list[Finding]) -> Iterator[Instance]:
+    """The instances of each size, on demand.  ``refusals`` gets the reason if a size has none."""
+    explored: list[Instance] = []
+    for size in SIZES:
+        try:
+            instances = small_instances(system, size)
+        except NotExplored as error:
+            refusals.append(not_checked(Coverage(), error))
+            continue
+        except (DiagnosticError, RecursionError) as error:
+            refusals.append(Finding(Status.NOT_CHECKED, reason=str(error)))
+            continue
+        for instance in instances:
+            # With the same constants, the size matters only if it has limited an infinite set.
+            if all(other.constants != instance.constants or other.reach.cut for other in explored):
+                yield instance
+                explored.append(instance)
+
+
+def _rank_finding(finding: Finding) -> tuple[bool, ...]:
+    """A violation says more than explored states, even under a condition, and these more than an error."""
+    return (
+        finding.unconditional_trace is not None,
+        finding.status is Status.VIOLATED,
+        finding.violation is not None,
+        finding.status is not Status.NOT_CHECKED,
+        not finding.failed,
+    )
 
 
 def lacks_fair_behaviours(system: TransitionSystem) -> bool:
     """Whether there are small instances, and none of them has a behaviour that satisfies the fairness."""
     instances: list[Instance] = []
-    for size in (2, 3, 1) if system.fairness else ():
+    for size in (*SIZES, 1) if system.fairness else ():
         with suppress(NotExplored):
             instances += small_instances(system, size)[:1]
         if not instances or not lacks_fair_behaviour(instances[-1], _MAX_FAIR_STATES):
@@ -121,7 +173,7 @@ def lacks_initial_state(system: TransitionSystem) -> bool:
     Of an infinite set, only a few elements are tried.
     """
     tried = False
-    for size in (2, 3, 1):
+    for size in (*SIZES, 1):
         instances: Iterable[Instance] = ()
         with suppress(NotExplored):
             instances = small_instances(system, size)

@@ -200,6 +200,11 @@ class Finding:
         return self.status in (Status.TRUE_IN_ALL, Status.WITNESSED, Status.WITHIN_CONSTRAINT)
 
     @property
+    def unconditional_trace(self) -> Trace | None:
+        """A behaviour that violates the check, and depends on no condition."""
+        return None if self.violation is None or self.violation.trace.given else self.violation.trace
+
+    @property
     def hiding(self) -> str:
         """A sentence about the reductions that hide the violation; empty if none does."""
         if not self.hidden_by:

@@ -6,7 +6,7 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
@@ -65,15 +65,6 @@ class TraceSearch:
     reached: Reached | None = None
     error: NotExplored | None = None
     doubtful: Trace | None = None
-
-
-def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> TraceSearch:
-    """Return the first violation of ``goal`` in the instances; the result has no trace if there is none.
-
-    limit  the largest number of states listed for each instance.
-    """
-    searches = (search_instance(goal, instance, limit) for instance in instances)
-    return next((search for search in searches if search.trace is not None), TraceSearch(None))
 
 
 def search_instance(

@@ -97,7 +97,8 @@ def refute_in_other_order(
                 continue
             with suppress(NotExplored):
                 instances = small_instances(system, 2, switches, sizes={lower: 3, upper: 1})
-                violation = check_small_instances(system, check, _STATES, instances).violation
+                (finding,) = check_small_instances(system, [check], _STATES, instances, only_given=True)
+                violation = finding.violation
                 if violation and violation.certain:
                     if check.kind is CheckKind.PROPERTY:
                         return ProofAttempt(violation=violation, temporal=PropertyOutcome())

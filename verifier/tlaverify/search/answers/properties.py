@@ -236,7 +236,10 @@ class PropertySearch:
     def _find_violation(self, reducer: Reducer) -> Violation | None:
         """A behaviour of one of the small instances that violates the property."""
         instances = [graph.instance for graph in reducer.graphs]
-        return check_small_instances(reducer.system, self.check, _SMALL_STATES, instances).violation
+        (finding,) = check_small_instances(
+            reducer.system, [self.check], _SMALL_STATES, instances, only_given=bool(instances)
+        )
+        return finding.violation
 
     def _derive_property(
         self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer

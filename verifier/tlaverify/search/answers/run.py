@@ -634,8 +634,8 @@ class _Session:
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._max_states)
-        finding = check_small_instances(
-            self._search.get_system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS)
+        (finding,) = check_small_instances(
+            self._search.get_system(), [check], max(limit, _STATES_BEFORE_NAMED_PROOFS)
         )
         if self._subject.model is None:
             self._small[check] = finding

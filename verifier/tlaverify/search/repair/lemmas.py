@@ -199,7 +199,7 @@ class _InvariantRepair:
         if not theorems or len(terms) != len(induction.conjuncts):
             return version
         system = read_system(version.module, theorems[0].id)
-        findings = (check_small_instances(system, Check(CheckKind.INVARIANT, "", t), _STATES) for t in terms)
+        findings = check_small_instances(system, [Check(CheckKind.INVARIANT, "", t) for t in terms], _STATES)
         false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
         version = self._weaken(version, induction, false)
         for number in range(len(theorems)):

@@ -15,12 +15,14 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Value
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check, CheckKind, Status
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.constants import are_satisfiable, small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.traces.trace import Trace, search_instance
+from tlaverify.models.traces.trace import Trace
 from tlaverify.obligations.context import ContextFact
 from tlaverify.search.infer.grammar.families import state_pairwise_intersection
 from tlaverify.search.infer.premises.missing_assumptions import guess_assumptions
@@ -30,8 +32,7 @@ from tlaverify.search.infer.problem.problem import Problem
 _MAX_STATES: Final = 2_000
 _MAX_STEPS: Final = 30_000
 _NUMBERS: Final = 3
-_SIZES: Final = (2, 3)
-"""The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets.
+"""The limits for testing a suggestion: states, evaluation steps, and natural numbers.
 
 They are small, because the test only improves a hint.
 """
@@ -81,15 +82,17 @@ def refute_without_assumptions(problem: Problem) -> Iterator[tuple[Term, Trace]]
 
     Yields each one with a behaviour that violates it and in which the goal becomes false.
     """
+    check = Check(CheckKind.INVARIANT, "", problem.goal)
     for formula in guess_assumptions(problem):
         if not is_builtin(formula, "\\notin"):
             continue
         try:
-            trace = _find_trace(problem, *formula.args)
+            instances = _choose_instances_with(problem.system, *formula.args)
         except NotExplored:
             continue
-        if trace is not None:
-            yield formula, trace
+        (finding,) = check_small_instances(problem.system, [check], _MAX_STATES, instances, only_given=True)
+        if finding.unconditional_trace is not None:
+            yield formula, finding.unconditional_trace
 
 
 def suggest_assumptions(problem: Problem, trace: Trace) -> Iterator[Term]:
@@ -137,32 +140,26 @@ def _state_intersections(system: TransitionSystem, trace: Trace) -> Iterator[Ter
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:
     """Whether the goal holds in all explored states of small instances."""
-    try:
-        found = [i for size in _SIZES for i in small_instances(system, size)]
-    except NotExplored:
-        return False
-    listed = (search_instance(goal, i, _MAX_STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
-    return all(search.trace is None and search.reached is not None for search in listed)
+    (finding,) = check_small_instances(system, [Check(CheckKind.INVARIANT, "", goal)], _MAX_STATES)
+    return finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR) and not finding.failed
 
 
-def _find_trace(problem: Problem, element: Term, family: Term) -> Trace | None:
-    """A behaviour that makes the goal false if the element is in the set; None if there is none."""
-    system = problem.system
+def _choose_instances_with(system: TransitionSystem, element: Term, family: Term) -> list[Instance]:
+    """A small instance in which the element is in the set, if the assumptions allow one."""
     assert isinstance(element, Apply | Term) and isinstance(family, Apply)
     usual = small_instances(system, 2)[0]
     value, known = usual.value(element), usual.constants.get(family.op)
     if not isinstance(known, frozenset):
-        return None
+        return []
     given: dict[Symbol, Value] = {family.op: frozenset([value, *ORDER.sorted(known)[1:]])}
     if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
         given[element.op] = value
     constants = small_instances(system, 2, given)[0].constants
     if not _is_allowed(system, constants, family.op):
-        return None
+        return []
     bounds = StateBounds.of(_NUMBERS, constants)
     reach = Reach(bounds.wider or None, _NUMBERS)
-    instance = Instance(system, constants, reach=reach, in_order=True)
-    return search_instance(problem.goal, instance, _MAX_STATES, bounds).trace
+    return [Instance(system, constants, reach=reach, in_order=True)]
 
 
 def _is_allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:

@@ -10,13 +10,12 @@ variables, but proofs and traces are always about the whole system.
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.models.states.constants import small_instances
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.traces.trace import find_trace
 from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.premises.assumptions import require_instance, suggest_assumptions
@@ -33,9 +32,8 @@ from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing, list_refuted_steps
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
-_UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
-"""The sizes of sets, and the number of states, for a last exploration without bounds on numbers.
+"""The number of states for a last exploration without bounds on numbers.
 
 Only open goals reach it, so it may take a few seconds.
 """
@@ -125,8 +123,8 @@ def _give_up(run: InferenceRun) -> Inference:
     pause(Cost.FALLBACK)
     if isinstance(best, Synthesised) and (refuted := list_refuted_steps(best)):
         best = replace(best, apart=tell_apart_from_reachable(system, refuted[0]))
-    for size in _UNBOUNDED_SIZES:
-        with suppress(NotExplored):
-            if trace := find_trace(run.problem.goal, small_instances(system, size), _UNBOUNDED_STATES).trace:
-                raise Violated(trace)
+    check = Check(CheckKind.INVARIANT, "", run.problem.goal)
+    (finding,) = check_small_instances(system, [check], _UNBOUNDED_STATES)
+    if finding.unconditional_trace is not None:
+        raise Violated(finding.unconditional_trace)
     return best if run.doubtful is None else Falsified(run.doubtful)
