@@ -1,25 +1,38 @@
-"""Check the proofs in a module, as ``verify all`` and ``verify check`` do."""
+"""Check proofs and TLC models, as ``verify all`` and ``verify check`` do."""
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from tlaverify.api.job import Job, Module
+from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
+from tlaverify.api.advice import Advice
+from tlaverify.api.check_request import CheckObserver, CheckRequest
+from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.api.model_task import ModelTask
+from tlaverify.api.selection import Selection, select_module
+from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.session.caching import Caches, open_caches
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.confirm import confirmed_run, disagreeing
-from tlaverify.check.session.hints import hint_lines, trace_hints
-from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
+from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import Run
-from tlaverify.check.session.run import Observer, run_project
+from tlaverify.check.session.run import Observer, run_project, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.verdict import word
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.record import ModuleRecord
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+if TYPE_CHECKING:
+    from tlaverify.api.model_cache import ModelReport
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,15 +40,22 @@ class CheckResult:
     """``run`` has the result of each selected obligation of ``project``, by module and theorem.
 
     advice  hints about missing citations and false theorems, if they were requested.
+    models  a report for each selected TLC model.
+    gaps    an error for each argument that was not checked, and notes on models that were left out.
+    strict  whether an unconfirmed proof counts as incomplete.
     """
 
     run: Run
     project: Project
     advice: tuple[str, ...] = ()
+    models: tuple[ModelReport, ...] = ()
+    gaps: tuple[Diagnostic, ...] = ()
+    strict: bool = False
 
     @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
-        return self.run.diagnostics
+        of_models = (d for report in self.models for d in (*report.remarks, *report.failures))
+        return (*self.run.diagnostics, *of_models, *self.gaps)
 
     @property
     def interrupted(self) -> bool:
@@ -48,41 +68,180 @@ class CheckResult:
 
     @property
     def proved(self) -> bool:
-        """Whether something was selected, all of it is proved, and it rests on nothing unproved."""
-        run = self.run
-        clean = not run.interrupted and all(d.severity != "error" for d in run.diagnostics)
-        return (
-            clean
-            and bool(run.results)
-            and all(r.proved for r in run.results)
-            and not any(t.open for t in run.theorems)
+        """Whether something was selected, every proof is complete, and every model passes."""
+        return self.exit_code is Exit.PROVED and all(d.severity != "error" for d in self.run.diagnostics)
+
+    @property
+    def exit_code(self) -> Exit:
+        """The exit code for the proofs and the models.  It is never 0 if neither was checked."""
+        proofs = exit_code(self.run, self.project, self.strict)
+        if (
+            proofs is Exit.NOTHING
+            and self.models
+            and all(d.severity != "error" for d in self.run.diagnostics)
+        ):
+            proofs = Exit.PROVED
+        return first_of([proofs, self.exit_so_far])
+
+    @property
+    def exit_so_far(self) -> Exit:
+        """The exit code of the failures that were found.  It stands even if the check was interrupted."""
+        counts = self.run.summary().verdicts
+        known = exit_for(
+            self.project,
+            nothing=any(d.severity == "error" for d in self.gaps),
+            failed=self.run.contradictory or counts["refuted"] + counts["error"] > 0,
         )
+        return first_of([known, *(Exit(report.exit) for report in self.models)])
 
 
 def check(
-    module: Module, selector: str = "", *, confirm: bool = False, advise: bool = False, job: Job | None = None
+    module: Module,
+    selector: str = "",
+    *,
+    only: str | None = None,
+    max_states: int | None = None,
+    skip_models: Sequence[Path] = (),
+    confirm: bool = False,
+    advise: bool = False,
+    job: Job | None = None,
 ) -> CheckResult:
-    """Check the selected proofs, and the theorems that they cite.
+    """Check the proofs of a module, the theorems that they cite, and its TLC models.
 
-    selector  a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern; "" selects all theorems.
-    confirm   whether another solver or encoding proves each obligation again, and the statements of proved
-              theorems are tested in small interpretations.
-    advise    whether to look for missing citations and false theorems, as ``verify check`` does.
+    selector     a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern.  No model is checked then.
+    only         "proofs" or "models"; None for both.
+    max_states   the number of states to explore in each model; None for all.
+    skip_models  configurations, or folders with them, to leave out.
+    confirm      whether another solver or encoding proves each obligation again, and the statements of proved
+                 theorems are tested in small interpretations.
+    advise       whether to look for missing citations and false theorems, as ``verify check`` does.
 
-    Raises UsageProblem if the options are invalid.
+    Configurations are always read from their files.  Raises UsageProblem if the options are invalid, and
+    DiagnosticError if the project's settings are.
     """
     job = job or Job()
-    options, project = (
-        replace(job.options, refuter=REFUTER, parts=True),
-        add_cited(job.project(module, selector)),
+    options = replace(job.options, refuter=REFUTER, parts=True)
+    selection = select_module(module, selector, job, only=only, skip_models=skip_models)
+    request = CheckRequest(
+        options,
+        ModelTask(max_states, options.fail_fast),
+        confirm=confirm,
+        advise=advise,
+        reuse_models=not (job.texts or isinstance(module, ModuleText)),
     )
-    result = CheckResult(Run((), project.diagnostics, interrupted=True), project)
-    with job.workers(options) as pool:
-        result = check_project(project, options, pool, _Reporter(job), job.caches(options), confirm=confirm)
-        if advise:
-            hints = *hint_lines(result.run, project, options, pool), *trace_hints(result.run, project.modules)
-            result = replace(result, advice=hints)
-    return result
+    try:
+        return check_selection(selection, request, _Reporter(job), job.caches(options), job.token)
+    except KeyboardInterrupt:
+        if not job.token.cancelled:
+            raise
+        assert selection.project is not None
+        return CheckResult(Run((), selection.project.diagnostics, interrupted=True), selection.project)
+
+
+def check_selection(
+    selection: Selection,
+    request: CheckRequest,
+    observer: CheckObserver,
+    caches: Caches | None,
+    token: Cancellation | None = None,
+) -> CheckResult:
+    """Like ``check``, for any number of modules and models.  Every front end gets its answer from here."""
+    with cached_workers(request.options, caches) as pool:
+        pool.token = token
+        result = _check_proofs(selection, request, observer, caches, pool)
+    if result.run.stopped:
+        selection = replace(selection, models=())
+    if selection.models:
+        from tlaverify.api.model_checking import check_models
+
+        reports, interrupted = check_models(
+            selection, result.project, result.run, request, observer=observer, caches=caches
+        )
+        result = replace(result, run=replace(result.run, interrupted=interrupted), models=tuple(reports))
+    if caches is not None:
+        caches.outcomes.close()
+    with observer.protect_results():
+        return replace(result, gaps=tuple(_account_for_files(selection, result, observer)))
+
+
+def _check_proofs(
+    selection: Selection,
+    request: CheckRequest,
+    observer: CheckObserver,
+    caches: Caches | None,
+    pool: WorkerPool,
+) -> CheckResult:
+    started, options = time.perf_counter(), request.options
+    question = (str(Path.cwd()), selection.keywords or "", *(selection.proofs or ()))
+    advice = Advice(caches if selection.project is None else None, question)
+    project = selection.judge_selectors(
+        selection.project or _read_proofs(selection, request, advice, caches, pool)
+    )
+    observer.on_read(project)
+    run = check_project(
+        project, options, pool, observer, caches, confirm=request.confirm, started=started
+    ).run
+    if request.confirm_tlapm and not run.interrupted:
+        from tlaverify.check.session.tlapm import confirmed_by_tlapm
+
+        run = confirmed_by_tlapm(run, project, options)
+    project = replace(project, diagnostics=run.diagnostics)
+    hints = []
+    if request.advise and selection.proofs is not None:
+        hints = advice.lines(run, project, options, pool)
+        run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
+        if not (run.interrupted or project.unreadable or project.unmatched or selection.models):
+            hints += [f"hint: {command}" for command in without_theorems(project.modules)]
+    return CheckResult(run, project, tuple(hints), strict=request.strict)
+
+
+def _read_proofs(
+    selection: Selection, request: CheckRequest, advice: Advice, caches: Caches | None, pool: WorkerPool
+) -> Project:
+    """Read the selected and the cited modules, except those whose results are in the cache."""
+    if (proofs := selection.proofs) is None:
+        return Project((), partial=True)
+    records = None if request.confirm or request.confirm_tlapm else caches
+    last = records.modules.last if records and not request.options.recheck else None
+
+    def read(find: Find) -> Project:
+        selected = open_project(proofs, selection.folders, selection.keywords, find, last)
+        return add_cited(selected, None if records is None else records.modules.find)
+
+    reuses_advice = records is not None and request.advise and not request.options.fail_fast
+    unchanged = advice.unchanged(read) if reuses_advice else None
+    return unchanged or read(_make_finder(records, pool))
+
+
+def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
+    """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
+    same time."""
+
+    def find(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        record = None if caches is None else caches.find(path, roots)
+        if record is None:
+            with usage_problems():
+                pool.ahead()
+        return record
+
+    return find
+
+
+def _account_for_files(selection: Selection, result: CheckResult, observer: Observer) -> list[Diagnostic]:
+    """An error for each argument that was not checked, and the notes for the summary."""
+    problems = []
+    if all(report.table.rows for report in result.models):  # the modules of an unread model are unknown
+        used = {file for report in result.models for file in report.files}
+        problems = [problem for _, problem in unchecked_arguments(selection.texts, result.project, used)]
+    if result.project.partial:  # keywords and ids are meant to filter files out
+        problems = [replace(problem, severity="note") for problem in problems]
+    observer.warn(problems)
+    selected = [record.config for record in selection.models if record.config]
+    guessed = [(Path(report.files[0]), Path(report.guessed)) for report in result.models if report.guessed]
+    return [
+        *problems,
+        *selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed),
+    ]
 
 
 def check_project(
@@ -97,7 +256,7 @@ def check_project(
     *,
     test: bool = False,
 ) -> CheckResult:
-    """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments.
+    """Check only the proofs of a project; ``session.run.run_project`` explains the arguments.
 
     test  whether to test the statements of proved theorems even without ``confirm``.
     """
@@ -138,9 +297,12 @@ def cached_workers(options: Options, caches: Caches | None) -> Iterator[WorkerPo
         caches.outcomes.checkpoint()
 
 
-class _Reporter(Observer):
+class _Reporter(CheckObserver):
     def __init__(self, job: Job) -> None:
         self._job = job
 
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         return nullcontext(lambda result: self._job.on_progress(f"{result.id}: {word(result.verdict)}"))
+
+    def on_status(self, line: str) -> None:
+        self._job.report(line)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
-from tlaverify.api.model_task import ModelTask, roots_beside
+from tlaverify.api.check_request import CheckObserver, CheckRequest
+from tlaverify.api.model_task import roots_beside
 from tlaverify.check.ledger.coverage import (
     CheckOutcome,
     ConfiguredModel,
@@ -20,6 +21,7 @@ from tlaverify.check.ledger.outcomes import unfinished_diagnostic
 from tlaverify.check.ledger.violations import violation_diagnostic
 from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -92,23 +94,13 @@ def read_model(file: Path, project: Project, roots: Sequence[Path], resources: R
 
 
 class ModelExplorer:
-    """Explores models one after the other.  The proved theorems of the run may cover their checks.
+    """Explores models one after the other.  The proved theorems of the run may cover their checks."""
 
-    checkpoints  the folder for them, or None.  ``tell`` gets the remarks about them.
-    """
-
-    def __init__(
-        self,
-        project: Project,
-        run: Run,
-        task: ModelTask,
-        resources: Resources,
-        *,
-        checkpoints: Path | None,
-        tell: Callable[[Sequence[Diagnostic]], None],
-    ) -> None:
-        self._checkpoints, self._tell = checkpoints, tell
-        self._project, self._run, self._task, self._resources = project, run, task, resources
+    def __init__(self, project: Project, run: Run, request: CheckRequest, observer: CheckObserver) -> None:
+        self._project, self._run, self._observer = project, run, observer
+        self._task, self._checkpoints = request.task, request.checkpoints
+        options = request.options
+        self._resources = resources_of(options.jobs, options.memory, options.cluster)
 
     @cached_property
     def _theorems(self) -> list[SpecTheorem]:
@@ -122,19 +114,17 @@ class ModelExplorer:
         texts = sorted(model.program.states.items())
         return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
 
-    def explore(
-        self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
-    ) -> ExploredModel:
+    def explore(self, record: ModelRecord, roots: Sequence[Path]) -> ExploredModel:
         """``record`` comes from the command line.  After Ctrl-C, the result has what is known."""
-        file, task, model = record.config, self._task, None
+        file, task, observer, model = record.config, self._task, self._observer, None
         assert file is not None
 
         def violated(check: Check, finding: Finding) -> None:
             if model is not None and not model.model.must_violate(check):
-                listener.violated(check, finding)
+                observer.on_violation(check, finding)
 
         try:
-            listener.status(f"reading {shown_path(str(file))}")
+            observer.on_status(f"reading {shown_path(str(file))}")
             config_state = state_of(file)
             model = ConfiguredModel(
                 self._project.workspace(),
@@ -146,9 +136,13 @@ class ModelExplorer:
                 reach=task.reach,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
-                self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))
+                observer.warn(model.resume(checkpoint, ExplorationListener(violated, observer.on_status)))
             outcomes = model.outcomes(
-                self._theorems, task.max_states, listener.status, fail_fast=task.fail_fast, violated=violated
+                self._theorems,
+                task.max_states,
+                observer.on_status,
+                fail_fast=task.fail_fast,
+                violated=violated,
             )
         except DiagnosticError as error:
             return ExploredModel(file, problems=tuple(error.diagnostics))

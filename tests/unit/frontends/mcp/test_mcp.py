@@ -239,3 +239,15 @@ async def test_results_are_kept_between_calls_but_not_for_a_changed_module(insta
         assert (first["exit"], second["exit"]) == (0, 0) and second["asked"] == 0 < first["asked"]
         broken = (project / "Lock.tla").read_text("utf-8").replace("held' = TRUE", "held' = FALSE")
         assert (await call(client, "try_invariant", "Lock.tla", lemmas=held, text=broken))["exit"] == 10
+
+
+@pytest.mark.slow
+async def test_check_explores_the_models(installed, project) -> None:
+    shutil.copytree(DATA.parent / "commands", project / "violated")
+    (project.parent / ".git").mkdir()  # the search for other models starts outside the served folder
+    async with serving(installed, project) as client:
+        for _ in ("explored", "cached"):
+            checked = await call(client, "check", "violated/Lock.tla")
+            assert (checked["exit"], checked["model_checks"][0]["status"]) == (10, "violated")
+        assert (await call(client, "check", "violated/Lock.tla", only="proofs"))["exit"] == 0
+        assert (await call(client, "audit", "violated/Lock.tla"))["exit"] == 0

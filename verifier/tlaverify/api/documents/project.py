@@ -2,13 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Project, SelectedModule
-from tlaverify.check.session.transcribe import Goal
+from tlaverify.check.session.transcribe import Goal, transcribe
+from tlaverify.check.session.transcript import Circumstances, Transcript
 from tlaverify.report.document import INTERRUPTED
+
+if TYPE_CHECKING:
+    from tlaverify.api.checking import CheckResult
+
+
+def transcribe_check(result: CheckResult, made: Circumstances, texts: Mapping[str, str]) -> Transcript:
+    """All that a report says of the proofs and models.  ``texts`` are the sources to show, by path."""
+    return replace(
+        transcribe(result.run, made, goals(result.project.modules), texts),
+        unread=list_unread(result.project),
+        diagnostics=result.diagnostics,
+        advice=result.advice,
+        models=tuple(report.table for report in result.models),
+    )
 
 
 def list_unread(project: Project) -> tuple[tuple[str, str], ...]:

@@ -6,18 +6,17 @@ import hashlib
 import shlex
 import sys
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from tlaverify.api.documents.project import goals, list_unread
+from tlaverify.api.checking import CheckResult
+from tlaverify.api.documents.project import transcribe_check
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.internal import version
 from tlaverify.check.session.project import Project
-from tlaverify.check.session.results import Run
-from tlaverify.check.session.transcribe import digest_of, transcribe
+from tlaverify.check.session.transcribe import digest_of
 from tlaverify.check.session.transcript import Circumstances, Transcript
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
@@ -26,11 +25,8 @@ from tlaverify.language.syntax.source import read_source
 from tlaverify.report.stored import parse_transcript, render_transcript
 
 
-def transcript_of(run: Run, project: Project, settings: Settings, code: Exit) -> Transcript:
-    made = circumstances(run.wall_s, settings, code)
-    return replace(
-        transcribe(run, made, goals(project.modules), _texts(project)), unread=list_unread(project)
-    )
+def transcript_of(result: CheckResult, settings: Settings, code: Exit) -> Transcript:
+    return transcribe_check(result, circumstances(result.run.wall_s, settings, code), _texts(result.project))
 
 
 def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstances:

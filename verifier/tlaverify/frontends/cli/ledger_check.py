@@ -38,6 +38,7 @@ def print_comparison(
     all_changes  whether to print also the changes that are no regressions.
     brief        whether to shorten the report of an edit that has violated nothing.
     """
+    from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
     from tlaverify.frontends.cli.console import MAX_REMARKS, make_console
@@ -56,7 +57,7 @@ def print_comparison(
     comparison = compare_with_ledgers(work, settings.strict)
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
-    transcript = transcript_of(work.run, work.project, settings, comparison.exit)
+    transcript = transcript_of(CheckResult(work.run, work.project), settings, comparison.exit)
     keep_record(replace(transcript, diagnostics=(*transcript.diagnostics, *failures)), settings, console)
     if console.machine:
         from tlaverify.api.documents.ledger import comparison_document

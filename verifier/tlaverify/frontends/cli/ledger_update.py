@@ -32,6 +32,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
     theorems.
     """
+    from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.run import run_gate
     from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
     from tlaverify.check.session.exits import Exit
@@ -48,7 +49,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     console.limit_remarks()
     observer = FullGateObserver(settings, console)
     work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
-    transcript = transcript_of(work.run, work.project, settings, run_exit(work))
+    transcript = transcript_of(CheckResult(work.run, work.project), settings, run_exit(work))
     keep_record(transcript, settings, console)
     files: list[LedgerFile] = []
 

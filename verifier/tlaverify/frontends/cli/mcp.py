@@ -53,6 +53,6 @@ def _configure_folder(folder: Path) -> ServedFolder:
         ledgers=found.ledger_folder,
         budget=found.budget,
         seed=found.seed,
-        max_states=found.state_limit,
+        max_states=found.max_states,
         skip_models=found.skip_models,
     )

@@ -112,11 +112,20 @@ def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
     return Path(text), max(around, key=lambda folder: len(folder.path.parts))
 
 
-def _check(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
+def _check(module: Module, job: api.Job, folder: ServedFolder, selector: str, only: str | None) -> Document:
     """Proved steps are only counted, because a large proof would fill the assistant's context."""
     from tlaverify.api.documents.check import check_document
 
-    return check_document(api.check(module, selector, advise=True, job=job), with_proved=False)
+    result = api.check(
+        module,
+        selector,
+        only=only,
+        max_states=folder.max_states,
+        skip_models=folder.skip_models,
+        advise=True,
+        job=job,
+    )
+    return check_document(result, with_proved=False)
 
 
 def _show(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
@@ -134,7 +143,7 @@ def _explain(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Do
 def _audit(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
     from tlaverify.api.documents.audit import audit_document
 
-    return audit_document(api.check(module, selector, job=job))
+    return audit_document(api.check(module, selector, only="proofs", job=job))
 
 
 def _try(module: Module, job: api.Job, _: ServedFolder, step: str, proofs: list[str]) -> Document:
@@ -153,10 +162,8 @@ def _infer(
     module: Module, job: api.Job, folder: ServedFolder, properties: list[str], **rest: Any
 ) -> Document:
     from tlaverify.api.documents.infer import infer_document
-    from tlaverify.models.modelcheck.exploration import MAX_STATES
 
-    limit = None if folder.max_states == MAX_STATES else folder.max_states  # the setting has no "unset"
-    return infer_document(api.infer(module, *properties, max_states=limit, job=job, **rest))
+    return infer_document(api.infer(module, *properties, max_states=folder.max_states, job=job, **rest))
 
 
 def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
@@ -172,13 +179,14 @@ def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> 
     from tlaverify.api.documents.repair import repair_document
     from tlaverify.check.session.find_modules import find_modules
     from tlaverify.check.session.folders import Folders
+    from tlaverify.models.modelcheck.exploration import MAX_STATES
 
     others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]
     return repair_document(
         [
             api.repair(
                 module,
-                max_states=folder.max_states,
+                max_states=folder.max_states or MAX_STATES,
                 ledgers=folder.ledgers,
                 others=others,
                 skip_models=folder.skip_models,

@@ -25,7 +25,7 @@ class ServedFolder:
     ledgers: Path
     budget: float
     seed: int
-    max_states: int
+    max_states: int | None
     skip_models: tuple[Path, ...]
 
 

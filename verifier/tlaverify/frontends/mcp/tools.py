@@ -7,7 +7,7 @@ import json
 import math
 from collections.abc import Sequence
 from itertools import count
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, Literal
 
 import anyio
 from mcp.server import MCPServer
@@ -58,14 +58,17 @@ class _Tools:
         context: Context,
         path: ModulePath,
         selector: Selector = "",
+        only: Annotated[Literal["proofs", "models"] | None, Field(description="By default, both.")] = None,
         text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
-        """Check the proofs of a module, or only the selected ones, and the theorems that they cite.
+        """Check the proofs and TLC models of a module, or the selected proofs, and the theorems they cite.
 
         open_steps has each unproved step as a formula, with a counterexample if there is one.
         """
-        return await self._call("check", context, time_limit, path=path, text=text, selector=selector)
+        return await self._call(
+            "check", context, time_limit, path=path, text=text, selector=selector, only=only
+        )
 
     async def show_obligation(
         self,

@@ -1,0 +1,143 @@
+"""Which proofs and TLC models a check is about."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from tlaverify.api.configurations import configurations, is_configuration, selected_records
+from tlaverify.api.job import Job, Module
+from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.find_modules import unmatched_diagnostics
+from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.project import Project
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.language.semantics.files import named_path
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """What the selectors ``texts`` and the expression ``keywords`` select.
+
+    only         "proofs" or "models"; None for both.
+    proofs       the selectors of proofs; empty for all, and None for none.
+    with_models  the selectors that select a model.
+    unmatched    those that select nothing of the kind that ``only`` asks for.
+    project      the selected proofs, if they are read already.  The cache cannot stand in for unsaved texts.
+    """
+
+    texts: Sequence[str]
+    folders: Folders
+    keywords: str | None = None
+    only: str | None = None
+    proofs: Sequence[str] | None = None
+    models: Sequence[ModelRecord] = ()
+    with_models: Sequence[str] = ()
+    unmatched: Sequence[str] = ()
+    project: Project | None = None
+
+    def judge_selectors(self, project: Project) -> Project:
+        """Give the project an error for each selector that matches neither a theorem nor a model."""
+        project = _accept_selectors(project, set(self.with_models))
+        return _with_selection_errors(project, self.keywords, self.only, self.models, self.unmatched)
+
+
+def select_paths(
+    texts: Sequence[str],
+    folders: Folders,
+    *,
+    keywords: str | None = None,
+    only: str | None = None,
+    skip_models: Sequence[Path] = (),
+    given: ModelRecord = NO_OVERRIDES,
+) -> Selection:
+    """Without ``texts``, select everything in the configured paths, or else in the working directory.
+
+    given  overrides the settings of each model.
+
+    Raises UsageProblem.
+    """
+    modules = [text for text in texts if not is_configuration(text)]
+    proofs = None if only == "models" or ((texts or given.config) and not modules) else modules
+    asked = texts if keywords is None or given.config else [*filter(is_configuration, texts)]
+    found = {}
+    if only != "proofs" and (asked or given.config or keywords is None):
+        found = selected_records(asked, folders, skip_models, given)
+    models = {named_path(Path(str(record.config))): record for own in found.values() for record in own}
+    if given != NO_OVERRIDES and not models:
+        raise UsageProblem("the flags are about a TLC model, but none is selected")
+    if only == "proofs":
+        unmatched = [*filter(is_configuration, texts)]
+    else:
+        unmatched = [text for text in texts if proofs is None and not found.get(text)]
+    return Selection(
+        texts,
+        folders,
+        keywords,
+        only,
+        proofs=proofs,
+        models=[*models.values()],
+        with_models=[text for text, own in found.items() if own],
+        unmatched=unmatched,
+    )
+
+
+def select_module(
+    module: Module, selector: str, job: Job, *, only: str | None = None, skip_models: Sequence[Path] = ()
+) -> Selection:
+    """Select a module with its models, or some of its proofs.  Its file need not exist."""
+    if only not in (None, "proofs", "models"):
+        raise UsageProblem(f"only takes proofs or models, not {only!r}")
+    if only == "models" and selector:
+        raise UsageProblem("a selector selects proofs, so it cannot be combined with only models")
+    path, workspace = job.workspace(module)
+    texts, folders = [str(path)], Folders(roots=tuple(job.roots))
+    found = {} if selector or only == "proofs" else configurations(texts, folders, skip_models)
+    unsaved = None if path.exists() else path  # the search for a model's module sees only files
+    if only == "models":
+        project = Project((), partial=True, workspace=lambda: workspace)
+    else:
+        project = add_cited(job.project(module, selector))
+    return Selection(
+        texts,
+        folders,
+        only=only,
+        proofs=None if only == "models" else texts,
+        models=[ModelRecord(config, module=unsaved) for config in found.values()],
+        project=project,
+    )
+
+
+def _accept_selectors(project: Project, with_models: set[str]) -> Project:
+    """Remove the errors for selectors that match no theorem, but a model."""
+    messages = {error.message for error in unmatched_diagnostics(with_models, ())}
+    return replace(
+        project,
+        diagnostics=tuple(d for d in project.diagnostics if d.message not in messages),
+        unmatched=tuple(text for text in project.unmatched if text not in with_models),
+    )
+
+
+def _with_selection_errors(
+    project: Project,
+    keywords: str | None,
+    only: str | None,
+    files: Sequence[ModelRecord],
+    unmatched: Sequence[str],
+) -> Project:
+    """Add an error if there is nothing to check, so that such a report does not look like a success."""
+    kind = "no proof" if only == "proofs" else "no TLC model"
+    messages = [f"{text!r} selects {kind}" for text in unmatched]
+    has_errors = any(d.severity == "error" for d in project.diagnostics)
+    has_proofs = any(theorem.ids for module in project.modules for theorem in module.theorems)
+    unmatched = (*project.unmatched, *unmatched)
+    if not (messages or has_errors or has_proofs):
+        if keywords:
+            messages = [f"no theorem or step matches -k {keywords!r}"]
+        elif not files:
+            messages = [f"no {only or 'proofs or TLC models'} were found"]
+    errors = (Diagnostic("nothing-selected", message) for message in messages)
+    return replace(project, diagnostics=(*project.diagnostics, *errors), unmatched=unmatched)
