@@ -45,6 +45,9 @@ class Around:
         self._facts: Final = facts
         self._read: Final = _by_statement(fact for fact in facts if not fact.is_library_lemma)
         self._assumptions: Final = tuple(h for h in self._read.values() if h.is_assumption)
+        # A lemma that repeats an ASSUME is the better advice, but a counterexample must still satisfy it.
+        assumed = (fact.hypothesis for fact in facts if fact.entry.assumed)
+        self._repeated: Final = tuple(h for h in assumed if not self._read[h.statement].is_assumption)
 
     def unused(
         self, usable: Iterable[Hypothesis], hidden: Sequence[Hypothesis]
@@ -57,8 +60,10 @@ class Around:
         last = list(islice((h for h in reversed(hidden) if h.statement not in known), MAX_FACTS))
         near = {h.statement: self._read.get(h.statement, h) for h in reversed(last)}
         listed = (*known, *near)  # each obligation keeps this, and a tuple is much smaller than a set
-        assumptions = _without(self._assumptions, listed)
-        return tuple(near.values()), ModuleFacts(assumptions, lambda: _without(self._every, listed))
+        repeated = _without(self._repeated, known)
+        assumptions = repeated + _without(self._assumptions, listed)
+        around = ModuleFacts(assumptions, lambda: repeated + _without(self._every, listed))
+        return tuple(near.values()), around
 
     @cached_property
     def _every(self) -> tuple[Hypothesis, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.check.audit.dependencies import LINK
+from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import Run

@@ -19,7 +19,7 @@ def failures(transcript: Transcript) -> list[Diagnostic]:
     return [d for d in diagnostics if d is not None]
 
 
-FAILED: Final = ("refuted", "unknown", "error", "contradictory")
+FAILED: Final = ("refuted", "unknown", "error", "contradictory", "misread")
 """The states of facts that were checked but are not proved."""
 
 _MAX_NAMED_FACTS: Final = 4
@@ -62,7 +62,7 @@ def conditional_message(what: str, open_facts: Sequence[OpenFact]) -> str:
     return f"{what} is proved if {', and if '.join(conditions)}" + (f", and {more} more" if more else "")
 
 
-_STATE_PHRASES: Final = {"error": "has an error"}
+_STATE_PHRASES: Final = {"error": "has an error", "misread": "was checked with other modules"}
 _CHECKABLE: Final = ("refuted", "unknown", "error", "not checked")
 
 

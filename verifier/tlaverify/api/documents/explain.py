@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
-from tlaverify.check.audit.dependencies import LINK
+from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.suggestions import find_proof

@@ -11,14 +11,16 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Final, Protocol
 
+from tlaverify.check.audit.citations import LINK, CitationAudit
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Place
 from tlaverify.kernel.verdict import Omitted, Proved, is_temporal_encoding, word, worst
 from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.record import Meanings
 from tlaverify.solvers.schedule.result import Result
 
-LINK: Final = "link"
-"""The kind of the obligation of a theorem that another module proves (``session.links``)."""
+MISREAD: Final = "misread"
+"""The state of a theorem that was checked with another meaning than it is cited with."""
 
 KINDS: Final[Mapping[str, str]] = {
     "assume": "an ASSUME of a module",
@@ -58,7 +60,7 @@ class OpenFact:
            indirectly.
     id     ``Module!Theorem``.
     state  "refuted", "unknown", "error", "omitted" or "not checked"; "contradictory" for an assumption that
-           belongs to a contradictory set of assumptions.
+           belongs to a contradictory set of assumptions; or ``MISREAD``.
     place  where it is stated.
     """
 
@@ -123,11 +125,13 @@ class DependencyGraph:
     def __init__(self) -> None:
         self._known: Final[dict[Identity, _Checked]] = {}
         self._identity: Final = cache(identity_of)
+        self._citations: Final = CitationAudit()
 
-    def add(self, theorem: _Theorem, absurd: Sequence[Cited] = ()) -> Dependencies:
+    def add(self, theorem: _Theorem, meanings: Meanings, absurd: Sequence[Cited] = ()) -> Dependencies:
         """The dependencies of ``theorem``.
 
-        absurd  the contradictory assumptions of the theorem.
+        meanings  those of the module in which it was checked.
+        absurd    the contradictory assumptions of the theorem.
         """
         own = theorem.outline.id
         by_key: dict[tuple[str, str, str], Dependency] = {}
@@ -158,6 +162,10 @@ class DependencyGraph:
                 continue
             key = self._identity(cited.fact, cited.place)
             known = self._known.get(key)
+            if self._citations.is_misread(cited, meanings, theorem.outline.place if linked else None):
+                put(Dependency("unchecked", cited.fact, (own,), cited.place))
+                open_[key] = OpenFact(cited.name, cited.fact, MISREAD, cited.place)
+                continue
             if known is None:
                 put(Dependency("unchecked", cited.fact, (own,), cited.place))
             else:
@@ -187,6 +195,7 @@ class DependencyGraph:
         )
         identity = self._identity(own, theorem.outline.place)
         self._known[identity] = _Checked(dependencies, _state(theorem), local)
+        self._citations.add(theorem.outline, theorem.results, meanings)
         return dependencies
 
 

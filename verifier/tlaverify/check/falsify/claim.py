@@ -6,14 +6,14 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition, New, Place, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
-from tlaverify.language.semantics.program import AssumedUnit, ModuleInfo, NestedUnit, TheoremUnit
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit, with_assumptions
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.evaluate.library import NATIVE
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -51,17 +51,11 @@ class TheoremClaim:
         return [*self.premises, *self.fairness, *inside, self.conclusion]
 
 
-def theorems_in(module: ModuleInfo, around: Sequence[FactEntry] = ()) -> Iterator[StatedTheorem]:
-    """The theorems of a module and of its nested modules.  ``around`` are the enclosing assumptions."""
-    own = [unit.entry for unit in module.units if isinstance(unit, AssumedUnit)]
-    assumptions = [*around, *(fact for fact in module.assumes if fact not in own)]
-    for unit in module.units:
-        if isinstance(unit, AssumedUnit):
-            assumptions.append(unit.entry)
-        elif isinstance(unit, TheoremUnit):
-            yield StatedTheorem(unit, tuple(assumptions))
-        elif isinstance(unit, NestedUnit):
-            yield from theorems_in(unit.module, assumptions)
+def theorems_in(module: ModuleInfo) -> Iterator[StatedTheorem]:
+    """The theorems of a module and of its nested modules."""
+    for unit, assumptions in with_assumptions(module):
+        if isinstance(unit, TheoremUnit):
+            yield StatedTheorem(unit, assumptions)
 
 
 def theorems_by_place(module: ModuleInfo) -> dict[Place, StatedTheorem]:

@@ -9,7 +9,8 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.audit.dependencies import LINK, Dependency
+from tlaverify.check.audit.citations import LINK
+from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.certificate import Conjecture, mismatch
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.find_model import find_model

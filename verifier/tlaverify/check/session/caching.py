@@ -5,19 +5,16 @@ from __future__ import annotations
 import os
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 
-from tlaverify.check.audit.dependencies import LINK
-from tlaverify.check.session.links import meanings_of
+from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.project import SelectedModule
-from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.verdict import Cause, Omitted, Unknown, word
 from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.record import ModuleRecord, is_reproducible
+from tlaverify.solvers.schedule.record import Meanings, ModuleRecord, is_reproducible, position_of
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -77,13 +74,18 @@ class Caches:
             return
         from tlaverify.check.session.unchanged import theorem_keys
 
-        meanings = deeply(partial(meanings_of, module.program))
-        record = replace(_record(module, results), meanings=meanings, keys=theorem_keys(module.program))
+        record = replace(_record(module, results), keys=theorem_keys(module.program))
         if module.whole:
             everything = [results[name] for theorem in module.theorems for name in theorem.ids]
             self.modules.keep_whole(module.path, module.program.states, everything, results)
         elif before := self.modules.find_exactly(module.path, module.roots, module.program.states):
-            record = replace(before, results={**record.results, **before.results})
+            statements = {**record.meanings.statements, **before.meanings.statements}
+            record = replace(
+                before,
+                results={**record.results, **before.results},
+                meanings=replace(before.meanings, statements=statements),
+                searched={**before.searched, **record.searched},
+            )
         self.modules.keep(module.path, module.roots, module.program.states, record)
 
     def expected(self, modules: Sequence[SelectedModule]) -> dict[str, float]:
@@ -125,7 +127,17 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
         files=module.files,
         whole=module.whole,
         notes=module.notes,
+        meanings=_select_meanings(module),
+        searched=module.searched,
     )
+
+
+def _select_meanings(module: SelectedModule) -> Meanings:
+    """The meanings, with the statements of only the module's own theorems and those that it cites."""
+    places = [outline.place for outline in module.outlines]
+    places += (cited.place for theorem in module.known for cited in theorem.rests_on)
+    every = module.meanings.statements
+    return replace(module.meanings, statements={p: every[p] for p in map(position_of, places) if p in every})
 
 
 def _without_link(result: Result) -> Result:

@@ -7,34 +7,34 @@ A theorem without a proof depends on the theorem that proves it in another modul
 
 from __future__ import annotations
 
-import filecmp
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache, partial
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.audit.citations import CitationAudit
 from tlaverify.check.session.folders import Folders
-from tlaverify.check.session.links import link_obligation, meanings_of, needs_more_assumptions
+from tlaverify.check.session.links import link_obligation
 from tlaverify.check.session.project import Find, Project, SelectedModule, SelectedTheorem, open_project
 from tlaverify.check.session.proof_files import ProofFiles, is_meant_for
-from tlaverify.kernel.deep import deeply
-from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited
 from tlaverify.kernel.verdict import prove_trivial
-from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
+from tlaverify.solvers.schedule.record import ModuleRecord, position_of
 from tlaverify.solvers.schedule.result import result_for
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.kernel.verdict import Verdict
-    from tlaverify.language.semantics.program import Program
     from tlaverify.obligations.step_outline import StepOutline
 
 Verdicts = Callable[[Path, "Sequence[Obligation]"], "Mapping[str, Verdict]"]
 """Returns the known verdicts of obligations of the module in a file, by id."""
+
+Assumed = dict[Path, dict[str, frozenset[str]]]
+"""By a module's file and a theorem's id, the digests of the assumptions that the theorem rests on."""
 
 _Theorem = tuple[SelectedModule, SelectedTheorem]
 
@@ -71,6 +71,16 @@ def in_citation_order(modules: Sequence[SelectedModule]) -> Iterator[_Theorem]:
                 path.append(left.pop(first))
 
 
+def list_assumed(modules: Sequence[SelectedModule], audit: CitationAudit | None = None) -> Assumed:
+    """The assumptions that each known theorem rests on.  The theorems are added to ``audit``."""
+    audit = audit or CitationAudit()
+    assumed: Assumed = {module.path: {} for module in modules}
+    for module, theorem in in_citation_order(modules):
+        leaves = theorem.obligations or theorem.results
+        assumed[module.path][theorem.outline.id] = audit.add(theorem.outline, leaves, module.meanings)
+    return assumed
+
+
 def module_at(project: Project, path: str, user: SelectedModule) -> SelectedModule | None:
     """The module in the file ``path``, if it is ``user`` or a module that ``user`` extends or instantiates.
 
@@ -95,7 +105,6 @@ class _Citations:
         self._modules: Final = {self._real(m.path): m for m in project.modules}
         self._identity: Final = cache(identity_of)
         self._outlines: Final[dict[str, dict[Identity, StepOutline]]] = {}
-        self._meanings: Final[dict[Path, Meanings]] = {}
         self._links: Final[dict[Identity, SelectedTheorem]] = {}
         self._proof_files: Final = ProofFiles(m.path for m in project.modules)
 
@@ -104,14 +113,11 @@ class _Citations:
         todo = [(module, theorem) for module in self._project.modules for theorem in module.theorems]
         seen = {self._key(theorem) for _, theorem in todo}
         added: dict[str, list[SelectedTheorem]] = {}
-        used: dict[tuple[Path, str], SelectedModule] = {}
         while todo:
             module, theorem = todo.pop()
             link = self._link(module, theorem)
             for cited in _theorems_cited(link or theorem):
                 key = self._identity(cited.fact, cited.place)
-                if link is None:
-                    used[module.path, key.file] = module
                 if key not in seen and (found := self._lookup(key, module)) is not None:
                     added.setdefault(key.file, []).append(found[1])
                     todo.append(found)
@@ -125,16 +131,10 @@ class _Citations:
             for path, m in self._modules.items()
         }
         selected = [self._real(m.path) for m in self._project.modules]
-        clashes: list[Diagnostic] = []
-        for (_, path), user in used.items():
-            if errors := list(self._clashes(user, path)):  # its proofs would rest on other statements
-                clashes += errors
-                modules[self._real(user.path)] = replace(user, theorems=(), cited=(), whole=False)
         return replace(
             self._project,
             modules=tuple(modules[path] for path in selected),
             cited=(*self._project.cited, *(m for path, m in modules.items() if path not in selected)),
-            diagnostics=(*self._project.diagnostics, *clashes),
         )
 
     def _key(self, theorem: SelectedTheorem) -> Identity:
@@ -162,66 +162,44 @@ class _Citations:
 
     def _proofs_elsewhere(self, module: SelectedModule, stated: SelectedTheorem) -> Iterator[SelectedTheorem]:
         """The theorems of other files whose proofs would prove ``stated``."""
-        own = self._meanings_of(module)
-        if (digest := own.theorems.get(stated.outline.id)) is None:
+        if (digest := module.meanings.statements.get(position_of(stated.outline.place))) is None:
             return
+        allowed = module.meanings.assumed_before(stated.outline.place)
         for file in self._proof_files.candidates(module.path, module.roots, stated.outline.name):
             other = self.module(self._real(file), module, file)
             if other is None or other.path == module.path:
                 continue
-            meanings = self._meanings_of(other)
-            for outline in (o for o in other.outlines if meanings.theorems.get(o.id) == digest):
+            for outline in other.outlines:
                 if not is_meant_for(file, outline.name, module.path, stated.outline.name):
+                    continue
+                if other.meanings.statements.get(position_of(outline.place)) != digest:
                     continue
                 proof = self._theorem(other, outline)
                 if outline.id in proof.omitted:
                     continue
-                used = self._facts_under(other, outline)
-                assumed = {fact for fact in used if not fact.name}
-                if self._key(stated) not in used and not needs_more_assumptions(own, meanings, assumed):
+                theorems, assumed = self._facts_under(other, proof)
+                needed = assumed & other.meanings.assumed_before(outline.place)
+                if self._key(stated) not in theorems and needed <= allowed:
                     yield proof
 
-    def _facts_under(self, start: SelectedModule, outline: StepOutline) -> set[Identity]:
-        """The theorems that a proof uses, directly or not, and its assumptions, which get no names."""
-        used: set[Identity] = set()
-        todo = [(start, self._theorem(start, outline))]
+    def _facts_under(self, start: SelectedModule, proof: SelectedTheorem) -> tuple[set[Identity], set[str]]:
+        """The theorems that a proof uses, directly or not, and the digests of their assumptions."""
+        theorems: set[Identity] = set()
+        assumed = set(start.meanings.of_library)
+        todo = [(start, proof)]
         while todo:
             module, theorem = todo.pop()
-            if theorem.outline.id in theorem.omitted:  # its link may use copies of all these
-                used.update(self._identity("", a.place) for a in self._meanings_of(module).assumptions)
+            if theorem.outline.id in theorem.omitted:  # its link may use all of these
+                assumed |= module.meanings.assumed_before(theorem.outline.place)
             for cited in self._links.get(self._key(theorem), theorem).rests_on:
-                key = self._identity(cited.fact if cited.kind == "theorem" else "", cited.place)
-                if cited.kind == "theorem" and key not in used and (found := self._lookup(key, module)):
-                    todo.append(found)
-                if cited.kind != "trusted-library":
-                    used.add(key)
-        return used
-
-    def _meanings_of(self, module: SelectedModule) -> Meanings:
-        if module.program is None:
-            return module.record.meanings if module.record else Meanings({}, ())
-        if module.path not in self._meanings:
-            self._meanings[module.path] = deeply(partial(meanings_of, module.program))
-        return self._meanings[module.path]
-
-    def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
-        """Report an error if the module in ``path`` resolves a module name differently from ``user``."""
-        module = self._modules.get(path)
-        # Through a link, the user may see the module in another folder, and so with other neighbours.
-        link = next((Path(f) for f in user.files if self._real(f) == path), Path(path))
-        if module is None or (module.roots == user.roots and module.path == link):
-            return
-        program = self._project.workspace().snapshot(link, user.roots).program
-        used = () if program is None else [m.source.path for m in program.modules.values() if not m.library]
-        there, here = ({Path(file).name: file for file in files} for files in (used, module.files))
-        for name in sorted(there.keys() | here.keys()):
-            files = there.get(name), here.get(name)
-            if program and not files[1] and _is_faithful_copy(Path(name).stem, program):
-                continue
-            if not files[0] or not files[1] or not filecmp.cmp(files[0], files[1], shallow=False):
-                seen, checked = (file or f"no file {name}" for file in files)
-                message = f"{user.name} uses {seen}, but cites a theorem that is checked with {checked}"
-                yield Diagnostic("module-name", message, hints=("rename or remove one of them",))
+                key = self._identity(cited.fact, cited.place)
+                if cited.kind == "theorem" and key not in theorems:
+                    theorems.add(key)
+                    if found := self._lookup(key, module):
+                        todo.append(found)
+                elif digest := module.meanings.assumptions.get(position_of(cited.place)):
+                    assumed.add(digest)
+        return theorems, assumed
 
     def module(self, path: str, user: SelectedModule, shown: Path | None = None) -> SelectedModule | None:
         """The module in a file that ``user`` depends on; None if it cannot be read."""
@@ -236,7 +214,14 @@ class _Citations:
     def _opened(self, path: Path, roots: tuple[Path, ...]) -> SelectedModule | None:
         record = None if self._find is None else self._find(path, roots)
         if record is not None:
-            return SelectedModule(path, record.name, record=record, roots=roots, outlines=record.outlines)
+            return SelectedModule(
+                path,
+                record.name,
+                record=record,
+                roots=roots,
+                outlines=record.outlines,
+                searched=record.searched,
+            )
         snapshot = self._project.workspace().snapshot(path, roots)
         program = snapshot.program
         if program is None:
@@ -273,15 +258,6 @@ class _Citations:
         if self._verdicts is None:
             return SelectedTheorem(outline, obligations, ())
         return _remembered(outline, obligations, self._verdicts(module.path, obligations))
-
-
-def _is_faithful_copy(name: str, program: Program) -> bool:
-    from tlaverify.language.semantics.load import library_modules, load_module, stands_for
-
-    if name not in library_modules():
-        return False
-    users = (module for module in program.modules.values() if module.name != name)
-    return stands_for(program.modules[name], load_module(name).main, users)
 
 
 def _remembered(

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.check.audit.dependencies import LINK
+from tlaverify.check.audit.citations import LINK
 from tlaverify.check.session.results import reason
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding

@@ -133,7 +133,8 @@ def fact_label(fact: Hypothesis) -> str:
     from tlaverify.kernel.term import Term
     from tlaverify.language.semantics.printing import show
 
-    if fact.name or not isinstance(fact.statement, Term):
+    is_named = fact.name and not fact.name.startswith("line ")
+    if is_named or not isinstance(fact.statement, Term):
         return fact.name or "an ASSUME of its own"
     return " ".join(show(fact.statement).split())
 

@@ -7,8 +7,9 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.check.audit.citations import LINK
 from tlaverify.check.audit.dependencies import Dependencies, DependencyGraph
-from tlaverify.check.session.cited import in_citation_order
+from tlaverify.check.session.cited import Assumed, in_citation_order
 from tlaverify.check.session.consistency import (
     CONTRADICTORY,
     UNDECIDED,
@@ -23,6 +24,7 @@ from tlaverify.check.session.consistency import (
 )
 from tlaverify.check.session.results import TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.solvers.schedule.record import position_of
 
 if TYPE_CHECKING:
     from tlaverify.check.session.caching import Caches
@@ -41,6 +43,7 @@ _CACHE_KIND: Final = "grounds"
 
 def with_consistency(
     batch: Sequence[SelectedModule],
+    assumed: Assumed,
     results: Sequence[Result],
     options: Options,
     pool: WorkerPool | None,
@@ -49,6 +52,7 @@ def with_consistency(
     """The modules, with the contradictory assumptions of their theorems, and diagnostics about them.
 
     There is also a diagnostic for each theorem whose assumptions could not be decided.
+    assumed  what each theorem rests on, also through the theorems that it cites.
     results  the results of the run: the harder the proofs, the longer the search for a contradiction.
     caches   earlier answers, which are not computed again.
     """
@@ -58,7 +62,8 @@ def with_consistency(
     dependencies = cache(partial(_dependencies, batch, results))
     out = []
     for module in batch:
-        contexts = {} if module.info is None else dict(_contexts(module))
+        contexts = {} if module.info is None else dict(_contexts(module, assumed))
+        module = replace(module, searched=assumed[module.path])
         if not contexts and not module.notes:
             out.append(module)
             continue
@@ -80,9 +85,10 @@ def with_consistency(
             ]
             memory.remember(_CACHE_KIND, module.path, stored)
         consistency |= computed
-        problems = {name: _diagnostic(c, consistency[c.id]) for name, c in contexts.items()} | dict(
-            module.notes
-        )
+        problems = {
+            **module.notes,
+            **{name: _diagnostic(c, consistency[c.id]) for name, c in contexts.items()},
+        }
         notes = {t.outline.id: note for t in module.known if (note := problems.get(t.outline.id))}
         # Whoever only cites a theorem needs no note that nothing is known of its assumptions.
         diagnostics = dict.fromkeys(d for d in notes.values() if module.theorems or d.severity == "error")
@@ -116,16 +122,18 @@ def _dependencies(batch: Sequence[SelectedModule], results: Sequence[Result]) ->
     """What each theorem rests on, by id.  A theorem that lacks a result is left out, and so is unchecked."""
     by_id = {result.id: result for result in results}
     graph, found = DependencyGraph(), {}
-    for _, theorem in in_citation_order(batch):
+    for module, theorem in in_citation_order(batch):
         if all(name in by_id for name in theorem.ids):
             run = TheoremRun(theorem.outline, tuple(by_id[name] for name in theorem.ids), theorem.left_out)
-            found[theorem.outline.id] = graph.add(run)
+            found[theorem.outline.id] = graph.add(run, module.meanings)
     return found
 
 
-def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:
+def known_contradictions(
+    module: SelectedModule, assumed: Assumed, memory: ModuleCache
+) -> dict[str, tuple[Cited, ...]]:
     """Return the cached results of ``with_consistency``. No solver is called."""
-    contexts = dict(_contexts(module))
+    contexts = dict(_contexts(module, assumed))
     consistency = _cached_results(module, [*contexts.values()], memory, {})
     return {
         name: _name_contradictory_facts(c, consistency[c.id])
@@ -145,12 +153,16 @@ def consistency_of_proof(
     """Check the assumptions of one completely proved proof; the diagnostic reports a problem.
 
     obligations  the proof's obligations; ``results`` are their results.
+
+    The proofs of the cited theorems are not read, so they count as using all assumptions in scope.
     """
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
+    from tlaverify.language.semantics.program import with_assumptions
 
-    context = context_of_theorem(
-        theorem, f"{info.name}!{theorem.id}", obligations, _list_assumption_names(info)
-    )
+    in_scope = next(facts for unit, facts in with_assumptions(info) if unit is theorem)
+    cites_theorem = any(cited.kind == "theorem" for o in obligations for cited in o.rests_on)
+    inherited = [fact for fact in in_scope if cites_theorem and not fact.library]
+    context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, inherited)
     if context is None:
         return Consistency(), None
     work = {context.id: max((r.work for r in results), default=0.0)}
@@ -194,10 +206,10 @@ def _name_contradictory_facts(context: Obligation, consistency: Consistency) -> 
     """The contradictory facts, as reports name them."""
     from tlaverify.kernel.sequent import Cited
 
-    known = {r.name: r for r in context.rests_on}
+    known = {r.place: r for r in context.rests_on}
     theorem = context.id.removesuffix("/context")
     return tuple(
-        known.get(h.name) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
+        (h.place and known.get(h.place)) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
         for h in consistency.contradictory
     )
 
@@ -250,26 +262,26 @@ def _theorems(module: SelectedModule) -> dict[str, tuple[ModuleInfo, TheoremUnit
     return {f"{owner.name}!{unit.id}": (owner, unit) for owner in owners for unit in owner.theorems}
 
 
-def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
-    """Each theorem's id with the context of its assumptions; theorems without assumptions are skipped."""
+def _contexts(module: SelectedModule, assumed: Assumed) -> Iterator[tuple[str, Obligation]]:
+    """Each theorem's id with the context of its assumptions, if it has some that need a search."""
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
+    from tlaverify.language.semantics.program import with_assumptions
 
     units = _theorems(module)
-    assumed = cache(_list_assumption_names)
+    tops = () if module.info is None else module.info.citation_order
+    in_scope = {unit: facts for top in tops for unit, facts in with_assumptions(top)}
+    digests = module.meanings.assumptions
     for theorem in module.known:
-        if theorem.outline.id in units and theorem.outline.id not in module.unchanged:
-            owner, unit = units[theorem.outline.id]
-            made = _obligations(module, theorem)
-            context = context_of_theorem(unit, theorem.outline.id, made, assumed(owner))
-            if context is not None:
-                yield theorem.outline.id, context
-
-
-def _list_assumption_names(info: ModuleInfo) -> set[str]:
-    """The names of the ASSUMEs and AXIOMs in scope."""
-    from tlaverify.language.semantics.scope import FactEntry
-
-    return {e.name for e in info.scope.names.values() if isinstance(e, FactEntry) and e.assumed}
+        name = theorem.outline.id
+        used = assumed[module.path].get(name, frozenset())
+        if name not in units or module.searched.get(name) == used:
+            continue
+        _, unit = units[name]
+        facts = [fact for fact in in_scope[unit] if digests.get(position_of(fact.place)) in used]
+        # A link has the contradictions of the proof that it leads to.
+        obligations = [o for o in _obligations(module, theorem) if o.kind != LINK]
+        if context := context_of_theorem(unit, name, obligations, facts):
+            yield name, context
 
 
 def _obligations(module: SelectedModule, theorem: SelectedTheorem) -> Sequence[Obligation]:

@@ -26,13 +26,13 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.verdict import Omitted
+from tlaverify.solvers.schedule.record import Meanings, ModuleRecord
 
 if TYPE_CHECKING:
     from tlaverify.check.session.snapshot import Snapshot
     from tlaverify.check.session.workspace import Workspace
     from tlaverify.language.semantics.program import ModuleInfo, Program
     from tlaverify.obligations.step_outline import StepOutline
-    from tlaverify.solvers.schedule.record import ModuleRecord
     from tlaverify.solvers.schedule.result import Result
 
 
@@ -81,6 +81,7 @@ class SelectedModule:
     contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.consistency``).
     notes          by a theorem's id, the diagnostic about its assumptions.
     unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
+    searched       by a theorem's id, the digests of the assumptions that were searched for a contradiction.
     """
 
     path: Path
@@ -98,6 +99,13 @@ class SelectedModule:
     contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
     notes: Mapping[str, Diagnostic] = field(default_factory=dict)
     unchanged: frozenset[str] = frozenset()
+    searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
+
+    @property
+    def meanings(self) -> Meanings:
+        """How the module reads its theorems and those that it cites."""
+        source = self.snapshot or self.record
+        return Meanings() if source is None else source.meanings
 
     @property
     def readable(self) -> bool:
@@ -282,6 +290,7 @@ class _Opener:
             record=record,
             roots=tuple(file.roots),
             outlines=record.outlines,
+            searched=record.searched,
             whole=len(chosen) == len(names),
         )
 
@@ -295,7 +304,8 @@ class _Opener:
         unread = SelectedModule(file.path, file.path.stem)
         try:
             snapshot = self.workspace().snapshot(file.path, file.roots)
-            unchanged, notes = self._unchanged(file, snapshot.program)
+            last = self._unchanged(file, snapshot.program)
+            unchanged = last.results
             changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
             made = {theorem.id: theorem.obligations for theorem in changed}
             self._report(
@@ -329,24 +339,28 @@ class _Opener:
             warnings=snapshot.warnings,
             whole=len(chosen) == len(names),
             snapshot=snapshot,
-            notes=notes,
+            notes=last.notes,
+            searched=last.searched,
             unchanged=frozenset(unchanged),
         )
 
-    def _unchanged(
-        self, file: ModuleFile, program: Program | None
-    ) -> tuple[dict[str, tuple[Result, ...]], dict[str, Diagnostic]]:
-        """The results and notes of the proved theorems that have not changed since the last run, by id."""
+    def _unchanged(self, file: ModuleFile, program: Program | None) -> ModuleRecord:
+        """The record of the last run, reduced to the proved theorems that have not changed since."""
         from tlaverify.check.session.unchanged import theorem_keys
 
         last = self._last(file.path, file.roots) if self._last and file.whole and not self._test else None
         if last is None or program is None:
-            return {}, {}
+            return ModuleRecord(file.path.stem, (), {}, (), {})
         same = {
             n: last.results.get(n, ()) for n, key in theorem_keys(program).items() if last.keys.get(n) == key
         }
         proved = {name: own for name, own in same.items() if own and all(result.proved for result in own)}
-        return proved, {name: note for name, note in last.notes.items() if name in proved}
+        return replace(
+            last,
+            results=proved,
+            notes={name: note for name, note in last.notes.items() if name in proved},
+            searched={name: assumed for name, assumed in last.searched.items() if name in proved},
+        )
 
     def _choose_obligations(
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]

@@ -8,23 +8,23 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
-from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.audit.dependencies import MISREAD, DependencyGraph
 from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
-from tlaverify.check.session.cited import in_citation_order
+from tlaverify.check.session.cited import Assumed, in_citation_order, list_assumed
 from tlaverify.check.session.contexts import CODES, with_consistency
 from tlaverify.check.session.idle import with_idle_actions
+from tlaverify.check.session.misreading import explain_misreading
 from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, WorkerSpan, result_for
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-if TYPE_CHECKING:
-    from tlaverify.kernel.diagnostic import Diagnostic
 
 INTERRUPTED: Final = "interrupted"
 STOPPED: Final = "not run: an earlier obligation was not proved"
@@ -77,7 +77,9 @@ def run_project(
     by_path: dict[Path, dict[str, Result]] = {}
     diagnostics = list(project.diagnostics)
     halted = ""
-    for batch in _batches(in_dependency_order([*project.cited, *project.modules])):
+    ordered = in_dependency_order([*project.cited, *project.modules])
+    assumed = list_assumed(ordered)
+    for batch in _batches(ordered):
         results = [r for m in batch for t in m.known for r in t.results]
         with observer.watch(batch) as show:
             for result in results:
@@ -97,7 +99,9 @@ def run_project(
             observer.warn(cache_errors)
         if not halted:
             try:
-                batch = with_idle_actions(with_consistency(batch, results, options, pool, caches))
+                batch = [_with_text_if_needed(module, assumed, project) for module in batch]
+                batch = with_consistency(batch, assumed, results, options, pool, caches=caches)
+                batch = with_idle_actions(batch)
             except KeyboardInterrupt:
                 halted = INTERRUPTED
             new = [d for m in batch for d in m.warnings if d.code in CODES and m.record is None]
@@ -110,7 +114,9 @@ def run_project(
             caches.keep(batch, by_id, finished=not halted)
         checked += batch
         by_path |= {m.path: by_id for m in batch}
-    modules = _with_results(checked, by_path)
+    modules, misread = _with_results(checked, by_path)
+    diagnostics += misread
+    observer.warn(misread)
     return Run(
         tuple(modules[m.path] for m in project.modules),
         tuple(diagnostics),
@@ -118,6 +124,25 @@ def run_project(
         time.perf_counter() - started,
         interrupted=halted == INTERRUPTED,
         stopped=halted == STOPPED,
+    )
+
+
+def _with_text_if_needed(module: SelectedModule, assumed: Assumed, project: Project) -> SelectedModule:
+    """Read a cached module if its theorems rest on other assumptions now, because a linked proof has changed."""
+    if module.record is None or assumed[module.path].items() <= module.searched.items():
+        return module
+    snapshot = project.workspace().snapshot(module.path, module.roots)
+    if (program := snapshot.program) is None:
+        raise DiagnosticError(snapshot.refused)
+    warnings = snapshot.warnings
+    return replace(
+        module,
+        record=None,
+        snapshot=snapshot,
+        program=program,
+        info=program.main,
+        warnings=warnings,
+        searched={},
     )
 
 
@@ -186,18 +211,23 @@ def _shifted(result: Result, seconds: float) -> Result:
 
 def _with_results(
     modules: Sequence[SelectedModule], results: Mapping[Path, Mapping[str, Result]]
-) -> dict[Path, ModuleRun]:
-    """The selected theorems of each module, with their results and dependencies."""
+) -> tuple[dict[Path, ModuleRun], list[Diagnostic]]:
+    """The selected theorems of each module, with their dependencies, and the errors in citations."""
     graph, theorems = DependencyGraph(), {}
+    misread: dict[Place, Diagnostic] = {}
     for module, part in in_citation_order(modules):
         theorem = TheoremRun(part.outline, tuple(results[module.path][n] for n in part.ids), part.left_out)
         absurd = module.contradictions.get(part.outline.id, ())
-        theorems[module.path, part.outline.id] = replace(theorem, dependencies=graph.add(theorem, absurd))
+        dependencies = graph.add(theorem, module.meanings, absurd)
+        theorems[module.path, part.outline.id] = replace(theorem, dependencies=dependencies)
+        for fact in dependencies.open:
+            if fact.state == MISREAD and fact.place not in misread:
+                misread[fact.place] = explain_misreading(module, part.outline, fact, modules)
     runs = {}
     for module in modules:
         own = tuple(theorems[module.path, t.outline.id] for t in module.theorems)
         runs[module.path] = ModuleRun(module.name, str(module.path), own, readable=module.readable)
-    return runs
+    return runs, list(misread.values())
 
 
 def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:

@@ -13,7 +13,8 @@ from functools import partial
 from itertools import combinations
 from typing import Final
 
-from tlaverify.check.audit.dependencies import LINK, Dependencies
+from tlaverify.check.audit.citations import LINK
+from tlaverify.check.audit.dependencies import Dependencies
 from tlaverify.check.falsify.claim import (
     StatedTheorem,
     TheoremClaim,

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
+from tlaverify.check.audit.meanings import meanings_of
 from tlaverify.check.session.unchanged import unchanged_theorems
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -24,6 +25,7 @@ from tlaverify.language.semantics.translations import translation_warnings
 from tlaverify.models.states.overrides.warnings import tlc_differences
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.outline import StepOutline, outline_of
+from tlaverify.solvers.schedule.record import Meanings
 
 
 @dataclass(eq=False)
@@ -96,6 +98,11 @@ class Snapshot:
     def places(self) -> Places | None:
         """The places of the parts of the module's definitions; None if the module could not be read."""
         return None if self.program is None else Places(self.program.main.scope)
+
+    @cached_property
+    def meanings(self) -> Meanings:
+        """How the module reads its theorems and those that it imports."""
+        return Meanings() if self.program is None else meanings_of(self.program)
 
     @property
     def outline(self) -> tuple[StepOutline, ...]:

@@ -6,7 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.check.session.cited import add_cited, module_at
+from tlaverify.check.audit.citations import CitationAudit
+from tlaverify.check.audit.dependencies import MISREAD
+from tlaverify.check.session.cited import add_cited, list_assumed, module_at
 from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.solvers.schedule.options import REFUTER
 
@@ -34,6 +36,7 @@ class Standing:
         self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
         self._pool: Final = pool
         self._states: Final[dict[tuple[str, str], str]] = {}
+        self._citations: Final = CitationAudit()
 
     def unproved(self, module: SelectedModule, obligations: Sequence[Obligation]) -> dict[Cited, str]:
         """The unproved theorems that these obligations of ``module`` depend on, with their states.
@@ -43,6 +46,7 @@ class Standing:
         cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
         stated = {c: self._stated(module, c.place) for c in cited}
         states = {c: "not checked" if s is None else self._state_of(s) for c, s in stated.items()}
+        states |= {c: MISREAD for c in cited if self._citations.is_misread(c, module.meanings)}
         return {c: state for c, state in states.items() if state}
 
     def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
@@ -65,7 +69,9 @@ class Standing:
         from tlaverify.check.session.run import run_project
 
         own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
-        (run,) = run_project(add_cited(Project((own,))), self._options, self._pool).theorems
+        project = add_cited(Project((own,)))
+        list_assumed([*project.cited, *project.modules], self._citations)
+        (run,) = run_project(project, self._options, self._pool).theorems
         if run.verdict == "conditional":
             states = [fact.state for fact in run.dependencies.open]
             return "refuted" if "refuted" in states else states[0]

@@ -3,7 +3,8 @@
 A contradiction is intended in a proof by contradiction and in an impossible CASE.  It then depends on an
 assumption that was made for the argument.  It is a defect if it does not depend on such an assumption:
 
-- For a theorem: the contradiction is among its own ASSUMEs and the facts of modules that its proof cites.
+- For a theorem: the contradiction is among its own ASSUMEs, the facts of modules that its proof cites, and
+  the assumptions that the cited theorems rest on.
   All other facts follow from these, or are assumed for some argument.  If the theorem's own goal is FALSE, it
   is a proof by contradiction, and its ASSUMEs do not count.
 - For a step: the contradiction is among the usable facts that were known before the outermost CASE, ASSUME,
@@ -16,7 +17,6 @@ contradictory.  ``session.consistency`` then examines the assumptions of modules
 from __future__ import annotations
 
 from collections.abc import Sequence
-from collections.abc import Set as AbstractSet
 from dataclasses import replace
 from typing import Final
 
@@ -24,11 +24,25 @@ from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+)
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.cite import stated
 from tlaverify.obligations.outline import step_names
 from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.schedule.options import Options
@@ -38,39 +52,51 @@ CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
 
 
 def context_of_theorem(
-    theorem: TheoremUnit, name: str, obligations: Sequence[Obligation], assumed: AbstractSet[str]
+    theorem: TheoremUnit, name: str, obligations: Sequence[Obligation], assumed: Sequence[FactEntry]
 ) -> Obligation | None:
-    """Build the obligation ``facts |- FALSE`` from the assumptions of a theorem and its proof; None if none.
+    """Build the obligation ``facts |- FALSE`` from all that a theorem rests on.
 
     name         the theorem's id.
     obligations  the theorem's obligations.
-    assumed      the names of the ASSUMEs and AXIOMs in scope.  Without one of these, or an ASSUME of the
-                 theorem itself, there is nothing to check: consequences of consistent facts are consistent.
+    assumed      the ASSUMEs and AXIOMs that the proof uses through other theorems.
+
+    Returns None if nothing is assumed: consequences of consistent facts are consistent.
     """
     usable = [o for o in obligations if not o.omitted and not o.refused]
     if not usable:
         return None
     own: set[Term | Sequent] = set()
+    restricts = False
     if isinstance(theorem.opened, Sequent) and not is_builtin(theorem.opened.goal, "FALSE"):
         own = _assumptions(theorem.opened)
-    facts = dict.fromkeys(
-        h
-        for o in usable
-        for h in o.hypotheses
-        if h.statement in own or (h.name and not h.name.startswith("<"))
-    )
-    if not any(h.name in assumed or (h.statement in own and not _domain(h.statement)) for h in facts):
+        restricts = not all(map(_is_harmless, theorem.opened.context))
+    inherited = [stated(theorem.before, fact, fact.statement) for fact in assumed]
+    facts = dict.fromkeys(h for o in usable for h in o.hypotheses if h.statement in own or _is_of_module(h))
+    indirect = [fact.hypothesis for fact in inherited if fact.hypothesis not in facts]
+    facts |= dict.fromkeys(indirect)
+    if not restricts and not any(h.assumed and _is_of_module(h) for h in facts):
         return None
     visible = frozenset[Symbol]().union(*(o.visible for o in usable))
+    # The proof of a lemma may have expanded these definitions.
+    visible |= {s for s in _list_definitions(indirect, usable[0]) if s.scope not in library_modules()}
     declared = tuple(dict.fromkeys(s for o in usable for s in o.declared))
-    rests = tuple(dict.fromkeys(r for o in usable for r in o.rests_on))
-    whole = replace(usable[0], declared=declared, visible=visible, rests_on=rests)
+    rests = [*(r for o in usable for r in o.rests_on), *(r for fact in inherited for r in fact.rests)]
+    whole = replace(usable[0], declared=declared, visible=visible, rests_on=tuple(dict.fromkeys(rests)))
     # Earlier theorems ``Spec => P`` take most of the time.  They can only matter if something implies Spec.
-    others = [
-        h for h in facts if h.name in assumed or h.statement in own or not _is_about_specification(h, whole)
-    ]
+    others = [h for h in facts if h.assumed or h.statement in own or not _is_about_specification(h, whole)]
     needs_all = len(others) == len(facts) or any(_is_temporal(h.statement, whole) for h in others)
     return _absurd(whole, tuple(facts if needs_all else others), name)
+
+
+def _is_of_module(fact: Hypothesis) -> bool:
+    """Whether the fact is a theorem or an assumption of a module.  Those without a name have an id."""
+    return bool(fact.name) and not fact.name.startswith("<")
+
+
+def _list_definitions(facts: Sequence[Hypothesis], around: Obligation) -> frozenset[Symbol]:
+    """The defined symbols that the facts use, directly or not."""
+    used = (s for term in terms_of(h.statement for h in facts) for s in symbols_in(term, around.definitions))
+    return frozenset(s for s in used if s in around.definitions)
 
 
 def _is_about_specification(fact: Hypothesis, context: Obligation) -> bool:
@@ -91,24 +117,25 @@ def assumptions_of(context: Obligation) -> Obligation | None:
     AXIOMs without constants are left out, because no choice of constants can violate them.  All definitions
     may be expanded.  Contexts with the same assumptions get the same obligation, with the same id.
     """
-    kinds = {r.name: r.kind for r in context.rests_on if r.kind in ("assume", "axiom")}
+    kinds = {r.place: r.kind for r in context.rests_on if r.kind in ("assume", "axiom")}
     facts = tuple(
         h
         for h in context.hypotheses
-        if h.name in kinds and (kinds[h.name] == "assume" or _mentions_constants(h.statement, context))
+        if h.place in kinds and (kinds[h.place] == "assume" or _mentions_constants(h.statement, context))
     )
     module = context.id.partition("!")[0]
-    return context_of_assumptions(context, facts, f"{module}!{'+'.join(h.name for h in facts)}")
+    names = {r.place: r.fact for r in context.rests_on}  # two modules may each have an ASSUME in line 4
+    title = "+".join(names[h.place] for h in facts if h.place)
+    return context_of_assumptions(context, facts, f"{module}!{title}")
 
 
 def context_of_assumptions(around: Obligation, facts: Sequence[Hypothesis], name: str) -> Obligation | None:
     """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``."""
     if not facts:
         return None
-    used = (s for term in terms_of(h.statement for h in facts) for s in symbols_in(term, around.definitions))
     alone = replace(
         around,
-        visible=frozenset(s for s in used if s in around.definitions),
+        visible=_list_definitions(facts, around),
         hidden=(),
         around=(),
         backends=frozenset(),
@@ -165,11 +192,14 @@ def _assumptions(sequent: Sequent) -> set[Term | Sequent]:
     return out
 
 
-def _domain(statement: Term | Sequent) -> bool:
-    r"""Whether the statement is ``x \in S`` from a NEW x.  It only implies that S is not empty."""
-    if not is_builtin(statement, "\\in"):
+def _is_harmless(element: New | Term | Sequent) -> bool:
+    r"""Whether it is ``NEW x``, or ``NEW x \in S`` for a set S that can surely have an element."""
+    if not isinstance(element, New):
         return False
-    return isinstance(statement.args[0], Apply) and not statement.args[0].args
+    domain = element.domain
+    if domain is None or is_builtin_of(domain, ("Nat", "Int", "BOOLEAN", "STRING", "SUBSET", "Seq")):
+        return True
+    return isinstance(domain, Apply) and domain.op.kind not in (Kind.BUILTIN, Kind.DEFINED)
 
 
 def _start(place: Place) -> tuple[int, int]:

@@ -319,11 +319,12 @@ def _progress(
         (runs[m.path], [(TheoremRun(t.outline, (), t.left_out), t.ids)]) for m, t in in_citation_order(batch)
     ]
     goal = goals(batch)
+    meanings = {str(m.path): m.meanings for m in batch}
     outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
     selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
 
     def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
-        theorem = replace(theorem, dependencies=dependency_graph.add(theorem))
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, meanings[module.path]))
         return theorem if (module.path, theorem.outline.id) in selected else None
 
     def details(theorem: TheoremRun) -> list[str]:

@@ -136,7 +136,7 @@ def write_infer_reports(
     path, dependency_graph, theorems = str(module.path), DependencyGraph(), []
     for theorem in module.theorems.values():
         one = TheoremRun(theorem.outline, tuple(next(results) for _ in theorem.obligations))
-        theorems.append(replace(one, dependencies=dependency_graph.add(one)))
+        theorems.append(replace(one, dependencies=dependency_graph.add(one, module.meanings)))
     run = Run((ModuleRun(module.path.stem, path, tuple(theorems)),), tuple(odd), wall_s=seconds)
     read = () if module.program is None else module.program.modules.values()
     texts = {i.source.path: i.source.text for i in read if not i.library}

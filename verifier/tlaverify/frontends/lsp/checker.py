@@ -286,7 +286,7 @@ class DocumentChecker:
             if found[path].snapshot.program is None:
                 self._place(path, texts[path], reader.outline(path, texts[path][0]), {})
         recorded = [reader.recorded(path, found[path].snapshot) for path in first]
-        absurd = [reader.contradictions(found[path].snapshot, roots) for path in first]
+        absurd = [reader.contradictions(found[path], roots) for path in first]
         with self._changed:
             for results in recorded:
                 self._known.restore(results)
@@ -445,11 +445,12 @@ class DocumentChecker:
             results, self._ungrounded = [*results, *self._ungrounded], []
         absurd: Contradictions = {}
         if reading is not None and not token.cancelled:
-            absurd = find_contradictions(whole_module(reading.snapshot, roots), known, results, prover)
+            module = whole_module(reading.snapshot, roots)
+            absurd = find_contradictions(module, reading.cited, known, results, prover)
             with self._changed:
                 self._known.absurd.update(absurd)
         if isinstance(prover.cache, SqliteCache):
-            if reading is not None and not absurd:
+            if reading is not None and not any(absurd.values()):
                 keep_whole(ModuleCache(prover.cache, self._options), reading.snapshot, known)
             prover.cache.close()
             with self._changed:  # theorems of other modules may depend on these

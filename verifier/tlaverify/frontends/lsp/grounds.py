@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.cited import list_assumed
 from tlaverify.check.session.contexts import known_contradictions, with_consistency
 from tlaverify.check.session.project import SelectedModule
 from tlaverify.check.session.prove import Prover
@@ -20,11 +21,16 @@ Contradictions = dict[tuple[str, ...], tuple[Cited, ...]]
 
 
 def find_contradictions(
-    module: SelectedModule, known: Mapping[str, Result], results: Sequence[Result], prover: Prover
+    module: SelectedModule,
+    cited: Sequence[SelectedModule],
+    known: Mapping[str, Result],
+    results: Sequence[Result],
+    prover: Prover,
 ) -> Contradictions:
     """Find contradictions in the presuppositions of the proved theorems.
 
     module   the whole module, as from ``reading.whole_module``.
+    cited    the modules whose theorems it cites.
     known    all results, by digest.
     results  the new results.
     """
@@ -35,18 +41,24 @@ def find_contradictions(
         for t in snapshot.theorems.values()
         if all((result := known.get(digest)) is not None and result.proved for digest in t.digests)
     }
+    assumed = list_assumed([*cited, module])
     module = replace(module, theorems=tuple(t for t in module.theorems if t.outline.id in proved))
     caches = None
     if isinstance(prover.cache, SqliteCache):
         caches = Caches(prover.cache, ModuleCache(prover.cache, prover.options))
-    (module,) = with_consistency([module], results, prover.options, prover.pool, caches)
-    return _by_digests(snapshot, module.contradictions)
+    (module,) = with_consistency([module], assumed, results, prover.options, prover.pool, caches=caches)
+    # An edit of a lemma's proof can end a contradiction, although the theorem's digests stay the same.
+    return _by_digests(snapshot, {**dict.fromkeys(proved, ()), **module.contradictions})
 
 
-def recall_contradictions(module: SelectedModule, memory: ModuleCache) -> Contradictions:
+def recall_contradictions(
+    module: SelectedModule, cited: Sequence[SelectedModule], memory: ModuleCache
+) -> Contradictions:
     """The contradictions that earlier runs have found for the module's theorems."""
     snapshot = module.snapshot
-    return {} if snapshot is None else _by_digests(snapshot, known_contradictions(module, memory))
+    if snapshot is None:
+        return {}
+    return _by_digests(snapshot, known_contradictions(module, list_assumed([*cited, module]), memory))
 
 
 def _by_digests(snapshot: Snapshot, found: Mapping[str, tuple[Cited, ...]]) -> Contradictions:

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.audit.dependencies import LINK
-from tlaverify.check.session.cited import Verdicts, add_cited
+from tlaverify.check.audit.citations import LINK
+from tlaverify.check.session.cited import Verdicts, add_cited, list_assumed
 from tlaverify.check.session.contexts import known_contradictions
 from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.check.session.run import in_dependency_order
@@ -153,10 +153,12 @@ class ModuleReader:
             verdicts = {} if memory is None else memory.verdicts(path, (o for o, _ in every))
         return {digest: result_for(o, verdicts[o.id]) for o, digest in every if o.id in verdicts}
 
-    def contradictions(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> Contradictions:
+    def contradictions(self, read: ReadText, roots: tuple[Path, ...]) -> Contradictions:
         """The contradictions that earlier runs have found in the presuppositions of the module's theorems."""
         with self._memory() as memory:
-            return {} if memory is None else recall_contradictions(whole_module(snapshot, roots), memory)
+            if memory is None:
+                return {}
+            return recall_contradictions(whole_module(read.snapshot, roots), read.cited, memory)
 
     def save(self, path: Path, proved: Sequence[tuple[Obligation, Result]]) -> None:
         """Save proofs of the module's obligations, so that ``recorded`` finds them."""
@@ -176,7 +178,8 @@ class ModuleReader:
             project = add_cited(project, verdicts=verdicts)
             cited = in_dependency_order(project.cited)
             if memory is not None:
-                cited = [replace(m, contradictions=known_contradictions(m, memory)) for m in cited]
+                assumed = list_assumed(cited)
+                cited = [replace(m, contradictions=known_contradictions(m, assumed, memory)) for m in cited]
         return tuple(cited), {o.step: o for o in project.obligations if o.kind == LINK}
 
 

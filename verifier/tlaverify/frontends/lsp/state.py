@@ -184,12 +184,15 @@ class States:
             snapshot.path,
             snapshot.path.stem,
             tuple(proof.selected for proof in proofs.values()),
+            snapshot=snapshot,
             contradictions={name: known.absurd.get(snapshot.theorems[name].digests, ()) for name in proofs},
         )
         # The two kinds of theorems are ordered together, because a linked proof may cite this module.
         dependency_graph, open_ = DependencyGraph(), {}
         for module, theorem in in_citation_order((*cited, own)):
-            dependencies = dependency_graph.add(theorem, module.contradictions.get(theorem.outline.id, ()))
+            dependencies = dependency_graph.add(
+                theorem, module.meanings, module.contradictions.get(theorem.outline.id, ())
+            )
             if module is own:
                 open_[theorem.outline.id] = dependencies.open
         theorems = (_conditional(proof.steps[name], open_[name]) for name, proof in proofs.items())

@@ -1,6 +1,7 @@
 ------------------------------ MODULE Apalache ------------------------------
 (* The operators of the model checker Apalache, with their logical meaning.  *)
 (* Hints to the checker are their argument.                                  *)
+LOCAL INSTANCE FiniteSets  \* the laws of folds hold for finite sets
 LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
 

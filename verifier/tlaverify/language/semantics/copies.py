@@ -33,7 +33,18 @@ def published_digests() -> dict[str, list[str]]:
 
 def differences(copies: Copies) -> Iterator[tuple[Definition, Entry, str]]:
     """Each library definition whose name has another meaning in a copy, with that entry and its digest."""
+    return _compare(copies, {})
+
+
+def find_originals(copies: Copies) -> dict[Symbol, Definition]:
+    """The library's definition for each symbol of a copy that means the same."""
     faithful: dict[Symbol, Definition] = {}
+    list(_compare(copies, faithful))
+    return faithful
+
+
+def _compare(copies: Copies, faithful: dict[Symbol, Definition]) -> Iterator[tuple[Definition, Entry, str]]:
+    """Yield the ``differences``, and add the other definitions to ``faithful``."""
     definitions = ChainMap(
         faithful, {s: d for pair in copies for m in pair for s, d in m.definitions.items()}
     )

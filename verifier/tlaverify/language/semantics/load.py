@@ -25,7 +25,7 @@ from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.pluscal import with_translation
 from tlaverify.language.semantics.problems import did_you_mean, refuse
 from tlaverify.language.semantics.program import InstanceUnit, ModuleInfo, Program
-from tlaverify.language.semantics.scope import Defined, Scope, place_of
+from tlaverify.language.semantics.scope import Scope, place_of
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import appended_modules, blank
 from tlaverify.language.syntax.parse import parse_module
@@ -107,7 +107,6 @@ def load_module(
     main = loader.with_appended(loader.main(path_or_name))
     program = Program(loader.by_name(), main, loader.states, tuple(loader.unread))
     _refuse_namesakes(program.modules.values())
-    loader.require_same_alone(main)
     if program.refused and not refused:
         raise DiagnosticError(program.refused)
     return program
@@ -156,7 +155,6 @@ class _Loader:
         self._library = known.paths
         self._known = known
         self._loaded: dict[str, ModuleInfo] = {}
-        self._appended_names: set[str] = set()
         self._used: dict[str, ModuleInfo] = {}
         self._stack: list[_Reading] = []
         self.states: dict[Path, str] = {}
@@ -235,31 +233,6 @@ class _Loader:
         library = {f"library:{name}" if name in self._loaded else name: m for name, m in self._used.items()}
         return self._loaded | library
 
-    def require_same_alone(self, main: ModuleInfo) -> None:
-        """Refuse a module with theorems that would use other modules if it were the main module.
-
-        That is how its theorems are checked, so they would be cited with another meaning.
-        """
-        for module in self._loaded.values():
-            has_proofs = any(theorem.node.proof for m in module.with_nested for theorem in m.theorems)
-            if module.path == main.path or not has_proofs:
-                continue
-            if Path(module.path).parent == Path(main.path).parent and not self._appended_names:
-                continue
-            alone = _Loader(self._roots, self._known, self._files)
-            try:
-                alone.with_appended(alone.main(Path(module.path)))
-            except DiagnosticError:
-                continue  # then none of its theorems counts as proved
-            finally:
-                self.states.update(alone.states | self.states)
-            here, there = self.by_name(), alone.by_name()
-            for name, other in there.items():
-                used = here.get(name, other)
-                if used.source.text != other.source.text and not stands_for(used, other, there.values()):
-                    note = f"the theorems of {module.name} are checked with the second one"
-                    raise _two_modules(name, used.place, other.place, note)
-
     def _find(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
         """The module named in the text of ``scope``, recorded as a dependency of the module being read."""
         if scope.library:  # it can use library modules only, because its theorems are about those
@@ -326,7 +299,6 @@ class _Loader:
             for ours, own, _ in differences([(self._library_module(node.name), info)]):
                 note = f"they differ in `{ours.symbol.name}`, and a tool's library decides which one it reads"
                 raise _two_modules(node.name, place_of(own), ours.place, note)
-        self._appended_names.add(node.name)
         self._loaded[node.name] = info
         return info
 
@@ -343,6 +315,10 @@ class _Loader:
             message = f"the file {path.name} holds module {node.name}"
             hint = f"rename the file to {node.name}.tla"
             raise error_at("module-name", message, source.place(node.span), "this module", (hint,))
+        if node.name != name and any(other == name for other, _ in appended_modules(source)):
+            message = f"module {name} is not the first one in {path.name}"
+            hint = f"move {node.name} below the end of {name}, or to a file of its own"
+            raise error_at("module-name", message, source.place(node.span), "this comes first", (hint,))
         reading = _Reading(name, source)
         info = self._elaborate(replace(node, name=name), reading)  # as in tlapm, the file's name counts
         if node.name != name:
@@ -405,18 +381,6 @@ class _Loader:
             if name not in found:
                 found |= self._dependencies(self._known.library[name])
         return found | {info.name: info}
-
-
-def stands_for(copy: ModuleInfo, original: ModuleInfo, users: Iterable[ModuleInfo]) -> bool:
-    """Whether what ``users`` prove with a library module is also true with the project's copy of it."""
-    if not original.library or any(differences([(original, copy)])):
-        return False
-    # ``differences`` compares only definitions, but a theorem's name can be a formula, too.
-    facts = {name for name, entry in original.exports.items() if not isinstance(entry, Defined)}
-    text = "\n".join(user.source.text for user in users if not user.library)
-    # A selector such as Op!2 sees how a definition is written, and the copy may word it differently.
-    may_select = re.search(r"!\s*[\d<>(@:\\⟨⟩〈〉]", text)
-    return facts.isdisjoint(re.findall(r"\w+", text)) and not may_select
 
 
 def _two_modules(name: str, first: Place | None, second: Place | None, note: str) -> DiagnosticError:

@@ -176,6 +176,8 @@ class _Writer:
             number = self.defined.get(symbol)
             if number is None:
                 definition = self._lookup(symbol)
+                if self._exact and definition is not None and definition.symbol != symbol:
+                    return self._word_for(definition.symbol)  # a copy counts as its original
                 if definition is not None:
                     number = self.defined[symbol] = len(self.defined)
                     self._queue.append(definition)

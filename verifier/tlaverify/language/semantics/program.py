@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -228,6 +228,24 @@ class ModuleInfo:
     def theorems(self) -> tuple[TheoremUnit, ...]:
         """The module's own theorems in the order of the text."""
         return tuple(u for u in self.units if isinstance(u, TheoremUnit))
+
+
+def with_assumptions(
+    module: ModuleInfo, around: Sequence[FactEntry] = ()
+) -> Iterator[tuple[TheoremUnit | UseHideUnit, tuple[FactEntry, ...]]]:
+    """Each theorem and USE of a module and its nested modules, with the ASSUMEs and AXIOMs before it.
+
+    around  the assumptions of the enclosing modules.
+    """
+    own = [unit.entry for unit in module.units if isinstance(unit, AssumedUnit)]
+    assumptions = (*around, *(fact for fact in module.assumes if fact not in own))
+    for unit in module.units:
+        if isinstance(unit, AssumedUnit):
+            assumptions += (unit.entry,)
+        elif isinstance(unit, TheoremUnit | UseHideUnit):
+            yield unit, assumptions
+        elif isinstance(unit, NestedUnit):
+            yield from with_assumptions(unit.module, assumptions)
 
 
 def _constant(entry: Entry, scope: Scope) -> bool:

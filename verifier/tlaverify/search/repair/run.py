@@ -189,6 +189,10 @@ class _ModuleRepairer:
             self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
         run, theorems = self._check_whole_text(version)
+        if run.contradictory and version.text != original.text:
+            self._note("the repair was discarded, because its proof rests on contradictory assumptions")
+            errors = tuple(d for d in run.diagnostics if d.severity == "error")
+            return replace(unchanged, errors=errors, notes=(*self._notes,))
         finished = self._test_models(self._models, theorems)
         self._repairer.theorems.extend(theorems)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")

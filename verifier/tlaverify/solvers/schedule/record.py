@@ -10,9 +10,10 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, NamedTuple, cast
+from typing import Any, Final, cast
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Cited, Place
@@ -33,25 +34,32 @@ from tlaverify.solvers.schedule.cache import is_cacheable
 from tlaverify.solvers.schedule.result import Attempt, Parts, Result
 from tlaverify.solvers.schedule.sqlite_cache import pack_outcome, unpack_outcome
 
-FORMAT: Final = 6
+FORMAT: Final = 7
 
 
-class AssumptionDigest(NamedTuple):
-    """An ASSUME or AXIOM with the digest of its meaning; ``library``: it is in the package library."""
-
-    digest: str
-    place: Place
-    library: bool
+def position_of(place: Place) -> str:
+    """Name a declaration within one program, in which no two files have the same name."""
+    return f"{os.path.basename(place.path)}:{place.line}:{place.column}"  # noqa: PTH119 -- much faster
 
 
-class Meanings(NamedTuple):
-    """The digests of a module's theorems by id, and the assumptions that apply to it (``session.links``)."""
+@dataclass(frozen=True, slots=True)
+class Meanings:
+    """How a module reads its own theorems and those that it imports.  The keys come from ``position_of``.
 
-    theorems: Mapping[str, str]
-    assumptions: tuple[AssumptionDigest, ...]
+    statements   the digest of each theorem, with all definitions that it uses.
+    assumptions  the same for each ASSUME and AXIOM outside the package library.
+    scopes       for each theorem, the digests of the assumptions before it.
+    of_library   the digests of the library's assumptions about constants.
+    """
 
+    statements: Mapping[str, str] = field(default_factory=dict)
+    assumptions: Mapping[str, str] = field(default_factory=dict)
+    scopes: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    of_library: frozenset[str] = frozenset()
 
-_NO_MEANINGS: Final = Meanings({}, ())
+    def assumed_before(self, theorem: Place) -> frozenset[str]:
+        """The digests of the assumptions that the proof of this theorem may use."""
+        return self.scopes.get(position_of(theorem), frozenset())
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +73,7 @@ class ModuleRecord:
     whole        false if ``results`` has only the theorems that other modules have cited.
     keys         by id, what each theorem's obligations depend on (``session.unchanged.theorem_keys``).
     notes        by id, the notes about theorems whose assumptions could not be decided.
+    searched     by id, the digests of the assumptions among which no contradiction was found.
     """
 
     name: str
@@ -73,10 +82,11 @@ class ModuleRecord:
     diagnostics: tuple[Diagnostic, ...]
     goals: Mapping[str, str]
     files: tuple[str, ...] = ()
-    meanings: Meanings = _NO_MEANINGS
+    meanings: Meanings = field(default_factory=Meanings)
     whole: bool = True
     keys: Mapping[str, str] = field(default_factory=dict)
     notes: Mapping[str, Diagnostic] = field(default_factory=dict)
+    searched: Mapping[str, frozenset[str]] = field(default_factory=dict)
 
 
 def is_reproducible(result: Result) -> bool:
@@ -120,6 +130,8 @@ def pack(record: ModuleRecord, key: str) -> str:
                 return _result(value, cited, key)
             case StepOutline():
                 return _outline(value)
+            case frozenset():
+                return sorted(value)
         raise TypeError(f"{type(value).__name__} is not for a record")
 
     body = json.dumps(
@@ -132,8 +144,11 @@ def pack(record: ModuleRecord, key: str) -> str:
             "diagnostics": [_diagnostic(d) for d in record.diagnostics],
             "goals": record.goals,
             "files": record.files,
-            "theorems": record.meanings.theorems,
-            "assumptions": [[a.digest, _place(a.place), a.library] for a in record.meanings.assumptions],
+            "statements": record.meanings.statements,
+            "assumptions": record.meanings.assumptions,
+            "scopes": record.meanings.scopes,
+            "of_library": record.meanings.of_library,
+            "searched": record.searched,
             "whole": record.whole,
             "keys": record.keys,
             "notes": {name: _diagnostic(note) for name, note in record.notes.items()},
@@ -155,9 +170,7 @@ def unpack(text: str, key: str) -> ModuleRecord:
         cited = [
             Cited(str(name), str(kind), str(fact), _to_place(at)) for name, kind, fact, at in data["cited"]
         ]
-        assumed = (
-            AssumptionDigest(digest, _to_place(at), library) for digest, at, library in data["assumptions"]
-        )
+        scopes = {position: frozenset(digests) for position, digests in data["scopes"].items()}
         return ModuleRecord(
             name=str(data["name"]),
             outlines=tuple(_to_outline(o) for o in data["outlines"]),
@@ -167,7 +180,8 @@ def unpack(text: str, key: str) -> ModuleRecord:
             diagnostics=tuple(_to_diagnostic(d) for d in data["diagnostics"]),
             goals={str(name): str(goal) for name, goal in data["goals"].items()},
             files=tuple(str(path) for path in data["files"]),
-            meanings=Meanings(data["theorems"], tuple(assumed)),
+            meanings=Meanings(data["statements"], data["assumptions"], scopes, frozenset(data["of_library"])),
+            searched={name: frozenset(digests) for name, digests in data["searched"].items()},
             whole=bool(data["whole"]),
             keys=dict(data["keys"]),
             notes={name: _to_diagnostic(note) for name, note in data["notes"].items()},
