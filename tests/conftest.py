@@ -29,7 +29,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 GOLDEN = Path(__file__).parent / "golden"
 _FREEZE, _UNFREEZE = gc.freeze, gc.unfreeze
 _OWN_ANSWERS = {
-    "solvers", "schedule", "stability", "lsp",
+    "solvers", "schedule", "lsp",
     "test_cached_runs.py", "test_contexts.py", "test_edited_modules.py", "test_exit_codes.py",
     "test_ledger_files.py", "test_mining.py", "test_stability.py",
 }  # fmt: skip

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -24,6 +24,7 @@ from tlaverify.check.session.project import Find, Project, SelectedModule, open_
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.run import Observer, run_project, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import word
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
@@ -252,7 +253,7 @@ def check_project(
     caches: Caches | None = None,
     confirm: bool = False,
     started: float | None = None,
-    known: Mapping[str, Result] | None = None,
+    known: Callable[[Obligation], Result | None] = lambda _: None,
     *,
     test: bool = False,
 ) -> CheckResult:

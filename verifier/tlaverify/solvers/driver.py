@@ -61,11 +61,7 @@ class DriverError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Driver:
-    """The description of one solver; see the module's docstring for the fields.
-
-    library  engine "z3": the folder of the package ``z3`` to use; empty for the installed one.  It is not
-             read from the driver's file.  A worker process can load only one version of the library.
-    """
+    """The description of one solver; see the module's docstring for the fields."""
 
     name: str
     engine: Engine
@@ -81,7 +77,6 @@ class Driver:
         ("unknown", Answer.UNKNOWN),
     )
     reasons: tuple[tuple[str, Cause], ...] = field(default=())
-    library: str = ""
 
     def units(self, seconds: float) -> int:
         """Convert a budget in nominal seconds to the solver's own units."""

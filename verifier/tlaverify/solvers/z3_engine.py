@@ -47,7 +47,7 @@ class Z3Engine:
 
     def __init__(self, driver: Driver) -> None:
         """Raises ImportError if Z3 is not installed."""
-        self._library = load_library(driver.library)
+        self._library = load_library()
         self._driver = driver
         self._shared: _SharedContext | None = None
 

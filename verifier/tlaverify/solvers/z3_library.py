@@ -154,29 +154,23 @@ def _text(output: object) -> str:
 
 
 @cache
-def load_library(folder: str = "") -> Z3Library:
-    """The Z3 library of the package ``z3`` in ``folder``; by default, the installed one.
-
-    Raises ImportError if there is none.
-    """
-    path = next(_libraries(folder), None)
+def load_library() -> Z3Library:
+    """The Z3 library of the package ``z3``.  Raises ImportError if there is none."""
+    path = next(_libraries(), None)
     if path is None:
-        raise ImportError(f"there is no Z3 library in {folder or 'the package z3'}")
+        raise ImportError("there is no Z3 library in the package z3")
     try:
         return Z3Library(path)
     except (OSError, AttributeError) as problem:
         raise ImportError(f"{path} cannot be loaded: {problem}") from problem
 
 
-def _libraries(folder: str) -> Iterator[Path]:
+def _libraries() -> Iterator[Path]:
     """The possible files of the library, in the order in which the wheel's own Python module tries them."""
-    packages = [Path(folder) / "z3"]
-    if not folder:
-        found = importlib.util.find_spec("z3")
-        packages = [Path(found.origin).parent] if found is not None and found.origin else []
+    found = importlib.util.find_spec("z3")
+    packages = [Path(found.origin).parent] if found is not None and found.origin else []
     places = [place for package in packages for place in (package / "lib", package)]
-    if not folder:
-        named = os.environ.get("Z3_LIBRARY_PATH", "").split(os.pathsep)
-        places += [Path(sys.prefix) / "lib", *(Path(place) for place in named if place)]
+    named = os.environ.get("Z3_LIBRARY_PATH", "").split(os.pathsep)
+    places += [Path(sys.prefix) / "lib", *(Path(place) for place in named if place)]
     for place in places:
         yield from sorted(place.glob(f"libz3.{_SUFFIX}*"), reverse=True)

@@ -28,7 +28,6 @@ IN_EMPTY_FOLDER = [
     pytest.param("docs/pluscal.md", "", [0, 0, 4, 0, 10]),
     pytest.param("docs/from-tlc.md", "", [0, 0]),
     pytest.param("docs/infer.md", "", [10, 0, 0, 10, 11, 0], marks=pytest.mark.slow),
-    pytest.param("docs/stability.md", "", [11], marks=pytest.mark.drill),
 ]
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 

@@ -36,7 +36,7 @@ RUNS = {
     "repair": ("Safety.tla", 0),
     "minimise": ("Safety!Start", 0),
     "audit": ("Safety --deny ptl", 11),
-    "stability": ("Safety!Start --seeds 1 --shuffles 0 --renamings 0", 0),
+    "stability": ("Safety!Start --seeds 1", 0),
     "ledger update": ("Safety.tla", 0),
     "ledger check": ("Safety.tla Lock.cfg", 13),
     "ledger diff": ("Safety.tla", 13),

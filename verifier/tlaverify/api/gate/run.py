@@ -102,7 +102,7 @@ def run_gate(
             caches,
             confirm=gate.confirm,
             started=started,
-            known=known,
+            known=lambda o: known.get(o.id),
             test=True,
         ).run
     try:

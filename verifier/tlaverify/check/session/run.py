@@ -20,7 +20,7 @@ from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, WorkerSpan, result_for
@@ -60,13 +60,13 @@ def run_project(
     caches: Caches | None = None,
     observer: Observer | None = None,
     started: float | None = None,
-    known: Mapping[str, Result] | None = None,
+    known: Callable[[Obligation], Result | None] = lambda _: None,
 ) -> Run:
     """Prove the selected obligations, and those of the theorems that they depend on.
 
     caches   the caches that were used for reading the modules; ``pool`` uses their solver outcomes.
     started  the start of the run, from ``time.perf_counter``; by default, now.
-    known    earlier results under the same options, by id.  A proof is reused only for an equal obligation.
+    known    gives an earlier result of an obligation, if any.  A proof is reused only for an equal one.
 
     The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
     ``options.recheck`` finds.
@@ -87,7 +87,7 @@ def run_project(
             if options.fail_fast and not halted and not all(r.proved for r in results):
                 halted = STOPPED
             before = time.perf_counter() - started
-            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known or {})
+            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known)
         results += (_shifted(r, before) for r in found)
         cache_errors: list[Diagnostic] = []
         if caches is not None:
@@ -153,7 +153,7 @@ def _run(
     caches: Caches | None,
     pool: WorkerPool,
     halted: str,
-    known: Mapping[str, Result],
+    known: Callable[[Obligation], Result | None],
 ) -> tuple[list[Result], str]:
     """The results of the obligations, cached or new, and the reason if the run has stopped."""
     obligations = [o for m in batch for t in m.known for o in t.obligations]
@@ -166,7 +166,7 @@ def _run(
         return [], ""
     from tlaverify.solvers.schedule.run import run as run_obligations
 
-    given = ((o, known[o.id]) for o in obligations if o.id in known)
+    given = ((o, earlier) for o in obligations if (earlier := known(o)) is not None)
     cached = _cached_results(batch, options, caches)
     cached |= {o.id: result_for(o, r.verdict, r.attempts, work=r.work) for o, r in given}
     for result in cached.values():

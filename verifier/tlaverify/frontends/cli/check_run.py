@@ -77,7 +77,7 @@ def run_checks(
             from tlaverify.report.json_report import run_document
 
             reply(run_document(transcript, lambda: sequents_of(project, settings)))
-        _conclude(run, transcript, settings, console, result.advice)
+        print_conclusion(run, transcript, settings, console, result.advice)
         keep_record(transcript, settings, console)
         for name, file in wanted:
             write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
@@ -160,7 +160,7 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
     return options
 
 
-def _conclude(
+def print_conclusion(
     run: Run, transcript: Transcript, settings: Settings, console: Console, hints: Sequence[str]
 ) -> None:
     """Print the end of the output: the requested document, the dependencies, the unproved steps, and the

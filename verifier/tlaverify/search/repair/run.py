@@ -346,7 +346,7 @@ class _ModuleRepairer:
         project = add_cited(open_files(files, workspace=bench.workspace))
         bench.list_suspects(version)
         known = {o.id: bench.get_result(o) for o in project.obligations if not (o.omitted or o.refused)}
-        run = run_project(project, bench.prover.options, bench.prover.pool, known=known)
+        run = run_project(project, bench.prover.options, bench.prover.pool, known=lambda o: known.get(o.id))
         if run.interrupted:
             raise KeyboardInterrupt
         return run, theorems_of(project, run)
