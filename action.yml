@@ -25,13 +25,13 @@ runs:
         echo "$RUNNER_TEMP/tlaverify/command" >> "$GITHUB_PATH"
     - name: Check the proofs against their ledgers
       shell: bash
-      run: verify ledger check --output-format github
+      run: >-
+        verify ledger check --output-format github
+        --report proofs.html --report proofs.xml --report proofs.sarif --report "$RUNNER_TEMP/proofs.md"
     - name: Report
       if: ${{ !cancelled() }}
       shell: bash
-      run: |
-        verify check --last-run --html proofs.html --junit proofs.xml --sarif proofs.sarif
-        verify check --last-run --quiet --markdown - >> "$GITHUB_STEP_SUMMARY"
+      run: cat "$RUNNER_TEMP/proofs.md" >> "$GITHUB_STEP_SUMMARY"
     - uses: actions/upload-artifact@v4
       if: ${{ !cancelled() }}
       with:

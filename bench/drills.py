@@ -246,11 +246,9 @@ def throttle_drill(modules: Sequence[str], budget: str, say: Callable[[str], Non
     found = []
     for slow in (False, True):
         began = time.perf_counter()
-        with tempfile.TemporaryDirectory() as folder:  # for the record of the last run
-            settings["TLAVERIFY_CACHE_DIR"] = folder
-            process = start(ROOT, "all", "--json", "--no-cache", *modules, **settings)
-            with Throttle(process) if slow else contextlib.nullcontext():
-                out, errors = process.communicate()
+        process = start(ROOT, "all", "--json", "--no-cache", *modules, **settings)
+        with Throttle(process) if slow else contextlib.nullcontext():
+            out, errors = process.communicate()
         found.append((process.returncode, verdicts(out), errors))
         count = f"{sum(v == 'proved' for v in found[-1][1].values())} of {len(found[-1][1])} proved"
         how = "a quarter of the CPU" if slow else "as usual"

@@ -1,8 +1,9 @@
-"""A record of a run reads back as it was written; what is not one is refused."""
+"""A stored report reads back as it was written; what is not one is refused."""
 
 from __future__ import annotations
 
 import json
+from dataclasses import asdict
 
 import pytest
 
@@ -19,7 +20,7 @@ from tlaverify.check.session.transcript import (
 )
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.report.stored import parse_transcript, render_transcript
+from tlaverify.report.stored import build_value
 
 
 def example(path="/p/M.tla") -> Transcript:
@@ -57,17 +58,11 @@ def example(path="/p/M.tla") -> Transcript:
 
 
 def test_a_record_reads_back_as_it_was():
-    assert parse_transcript(render_transcript(example())) == example()
-
-
-def test_paths_do_not_depend_on_the_folder_where_it_is_read(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    read = parse_transcript(render_transcript(example("M.tla")))
-    assert read.obligations[0].place.path == str(tmp_path / "M.tla")
+    assert build_value(Transcript, json.loads(json.dumps(asdict(example())))) == example()
 
 
 def damaged(change):
-    data = json.loads(render_transcript(example()))
+    data = json.loads(json.dumps(asdict(example())))
     change(data)
     return json.dumps(data)
 
@@ -75,22 +70,19 @@ def damaged(change):
 @pytest.mark.parametrize(
     "text",
     [
-        "",
         "[]",
         "{}",
-        render_transcript(example())[:-40],
-        damaged(lambda d: d.update(format=0)),
-        damaged(lambda d: d["transcript"].update(partial=1)),
-        damaged(lambda d: d["transcript"].update(more=1)),
-        damaged(lambda d: d["transcript"].pop("made")),
-        damaged(lambda d: d["transcript"]["modules"][0].update(text=None)),
-        damaged(lambda d: d["transcript"]["diagnostics"][0].update(severity="bad")),
-        damaged(lambda d: d["transcript"]["modules"][0]["theorems"][0]["root"]["head"].pop()),
+        damaged(lambda d: d.update(partial=1)),
+        damaged(lambda d: d.update(more=1)),
+        damaged(lambda d: d.pop("made")),
+        damaged(lambda d: d["modules"][0].update(text=None)),
+        damaged(lambda d: d["diagnostics"][0].update(severity="bad")),
+        damaged(lambda d: d["modules"][0]["theorems"][0]["root"]["head"].popitem()),
     ],
 )
 def test_what_is_no_record_is_refused(text):
     with pytest.raises(ValueError):
-        parse_transcript(text)
+        build_value(Transcript, json.loads(text))
 
 
 def test_the_digest_does_not_depend_on_folders_or_order():

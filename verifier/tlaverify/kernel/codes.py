@@ -46,7 +46,6 @@ CODES: dict[str, str] = {
     "interrupted": "Ctrl-C before there was a result",
     "internal": "a bug in this program",
     "cache": "the cache of solver outcomes is damaged, or contradicts the solver",
-    "last-run": "the record of the last run is missing or damaged, or the files have changed since",
     # the ledger
     "ledger": "a ledger cannot be read, or has a different format",
     "ledger-missing": "an entry of a ledger can no longer be found or read",

@@ -1,50 +1,11 @@
-"""Store a transcript as JSON.  Every value is checked when it is read again."""
+"""Read a stored report from JSON, and check the type of every value."""
 
 from __future__ import annotations
 
-import json
 import types
-from dataclasses import fields, is_dataclass
+from dataclasses import is_dataclass
 from functools import cache
-from pathlib import Path
-from typing import Any, Final, Literal, Union, get_args, get_origin, get_type_hints
-
-from tlaverify.check.session.transcript import Transcript
-from tlaverify.kernel.sequent import Place
-
-FORMAT: Final = 7
-"""The format's number.  It changes with the fields of a transcript; other formats are not read."""
-
-
-def render_transcript(transcript: Transcript) -> str:
-    """The transcript as JSON.  Relative paths are made absolute, for reading it from another folder."""
-    absolute = cache(lambda path: str(Path(path).absolute()))
-
-    def plain(value: object) -> object:
-        """Convert a dataclass for JSON.  Its parts are converted later, which saves memory."""
-        if isinstance(value, Place):
-            return [absolute(value.path), value.line, value.column, value.end_line, value.end_column]
-        if is_dataclass(value) and not isinstance(value, type):
-            return {name: getattr(value, name) for name in _names(type(value))}
-        raise TypeError(f"{type(value).__name__} is not for a record")
-
-    whole = {"format": FORMAT, "transcript": transcript}
-    return json.dumps(whole, separators=(",", ":"), default=plain)
-
-
-@cache
-def _names(kind: Any) -> tuple[str, ...]:
-    return tuple(f.name for f in fields(kind))
-
-
-def parse_transcript(text: str) -> Transcript:
-    """Parse a transcript. Raises ValueError if ``text`` is not in this format."""
-    data = json.loads(text)
-    if not isinstance(data, dict) or data.get("format") != FORMAT:
-        raise ValueError(f"not a record of format {FORMAT}")
-    transcript = build_value(Transcript, data.get("transcript"))
-    assert isinstance(transcript, Transcript)
-    return transcript
+from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
 
 
 @cache
@@ -55,8 +16,6 @@ def _types(kind: type) -> dict[str, Any]:
 def build_value(kind: Any, value: Any) -> Any:
     """Convert ``value`` to the type ``kind``: a dataclass, a tuple or dict, a plain value, or None."""
     origin = get_origin(kind)
-    if kind is Place and isinstance(value, list):
-        return Place(*(build_value(k, v) for k, v in zip(_types(Place).values(), value, strict=True)))
     if origin is tuple and isinstance(value, list):
         return tuple(build_value(get_args(kind)[0], v) for v in value)
     if origin is dict and isinstance(value, dict):

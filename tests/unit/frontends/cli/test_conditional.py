@@ -57,8 +57,10 @@ def test_the_same_in_every_form(verify: Verify, tmp_path: Path) -> None:
         text = (tmp_path / name).read_text(encoding="utf-8")
         assert "conditional" in text and "I!Bad" in text and "refuted" in text, name
     assert "<failure" in (tmp_path / "report.xml").read_text(encoding="utf-8")
-    again = verify("report", "--github", "-")
-    assert again.stdout.startswith("::error file=Main.tla") and said in again.stdout
+    again = verify("all", "Main.tla", "--output-format", "github")
+    assert any(
+        line.startswith("::error file=Main.tla") and said in line for line in again.stdout.splitlines()
+    )
 
 
 @pytest.mark.slow

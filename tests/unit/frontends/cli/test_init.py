@@ -40,7 +40,12 @@ def run_steps(loaded: str, folder: Path) -> tuple[list[int], str, str]:
     """Run the action's own commands, but for the installation; gives exit codes, output and summary."""
     summary = folder.parent / "summary.md"
     path = f"{Path(loaded).parent}{os.pathsep}{os.environ['PATH']}"
-    environment = {**os.environ, "PATH": path, "GITHUB_STEP_SUMMARY": str(summary)}
+    environment = {
+        **os.environ,
+        "PATH": path,
+        "GITHUB_STEP_SUMMARY": str(summary),
+        "RUNNER_TEMP": str(folder.parent),
+    }
     steps = [s for s in read(ROOT / "action.yml")["runs"]["steps"] if "run" in s and "env" not in s]
     assert len(steps) == 2 and all(step["shell"] == "bash" for step in steps)
     ran = [
@@ -79,6 +84,7 @@ def test_a_repository_is_set_up_and_its_workflow_finds_a_regression(loaded: str,
     (folder / "Sum.tla").write_text(MODULE.replace("n + 1 > n", "n - 1 > n"), encoding="utf-8")
     codes, output, _ = run_steps(loaded, folder)
     assert codes == [13, 0] and "::error file=Sum.tla" in output
+    assert "<failure" in (folder / "proofs.xml").read_text(encoding="utf-8")
     assert typed(loaded, folder, hook["entry"]).returncode == 13
 
 

@@ -98,7 +98,7 @@ def edit(file: str, old: str, new: str) -> None:
 
 def test_each_command_has_a_schema_and_a_case() -> None:
     assert {name for name in commands() if schema_name(name) is None} == WITHOUT_DOCUMENT
-    assert set(commands()) - WITHOUT_DOCUMENT - {"watch", "report"} == set(RUNS)
+    assert set(commands()) - WITHOUT_DOCUMENT - {"watch"} == set(RUNS)
 
 
 @pytest.mark.parametrize("name", schema_names())
@@ -141,7 +141,7 @@ def test_an_error_after_the_results_is_in_the_same_document(ask) -> None:
     assert (document["exit"], document["result"]) == (2, "proved")
 
 
-def test_open_steps_have_formulas_values_and_next_steps(ask, capsys) -> None:
+def test_open_steps_have_formulas_values_and_next_steps(ask) -> None:
     document = ask("all", "Draft.tla --budget 0.1")
     steps = {one["step"].partition("!")[2]: one for one in document["open_steps"]}
     assert list(steps) == ["Later", "Safe!<1>1", "Safe!<1>2", "Safe!<1>3"]
@@ -152,7 +152,6 @@ def test_open_steps_have_formulas_values_and_next_steps(ask, capsys) -> None:
     commands = [shlex.split(step["command"]) for step in document["next"] if step["command"]]
     assert ["verify", "prove", "Draft!Safe!<1>3"] in commands
     assert ["verify", "infer", "Draft.tla", "--property", "Mutex"] in commands
-    assert run(["report", "--json", "-"]) == 0 and json.loads(capsys.readouterr().out) == document
 
 
 def test_the_formula_of_a_step_states_it_outside_its_proof(ask) -> None:

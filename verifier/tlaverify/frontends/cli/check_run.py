@@ -20,10 +20,10 @@ from tlaverify.frontends.cli.check_printer import CheckPrinter, ConsoleObserver
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags, RunFlags
-from tlaverify.frontends.cli.last_run import keep_record, transcript_of
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
+from tlaverify.frontends.cli.transcripts import transcript_of
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
@@ -78,9 +78,8 @@ def run_checks(
 
             reply(run_document(transcript, lambda: sequents_of(project, settings)))
         print_conclusion(run, transcript, settings, console, result.advice)
-        keep_record(transcript, settings, console)
         for name, file in wanted:
-            write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
+            write_report(name, file, transcript, lambda: sequents_of(project, settings))
     return code
 
 

@@ -178,9 +178,9 @@ class ModelFlags:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class RunFlags(ModelFlags, ConfirmFlags):
-    """The flags of commands that run proofs and report the results."""
+@dataclass(frozen=True)
+class ReportFlags:
+    """The flag of commands that write reports of their run."""
 
     reports: Annotated[
         list[Path] | None,
@@ -190,6 +190,12 @@ class RunFlags(ModelFlags, ConfirmFlags):
             help="Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
         ),
     ] = None
+
+
+@dataclass(frozen=True, slots=True)
+class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
+    """The flags of commands that run proofs and report the results."""
+
     confirm_tlapm: Annotated[
         bool,
         typer.Option(

@@ -14,8 +14,8 @@ from tlaverify.check.session.transcript import CheckTable, Transcript
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
-from tlaverify.frontends.cli.last_run import circumstances
 from tlaverify.frontends.cli.reports import ENDINGS, PICTURE, formats_of, write_report
+from tlaverify.frontends.cli.transcripts import circumstances
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
@@ -62,22 +62,13 @@ def write_reports(
             seconds=report.seconds,
             settings=settings,
             code=code,
-            console=console,
             command=command,
             table=table,
         )
     elif wanted and proofs:
         problem, found = proofs[0]
         write_infer_reports(
-            wanted,
-            problem,
-            found,
-            report.seconds,
-            settings,
-            code=code,
-            console=console,
-            odd=problems,
-            table=table,
+            wanted, problem, found, report.seconds, settings, code=code, odd=problems, table=table
         )
         if len(proofs) > 1:
             console.text(
@@ -87,7 +78,7 @@ def write_reports(
         made = circumstances(report.seconds, settings, code)
         transcript = transcribe(Run((), tuple(problems), interrupted=report.interrupted), made)
         for name, file in wanted:
-            write_report(name, file, replace(transcript, models=(table,)), dict, console.document)
+            write_report(name, file, replace(transcript, models=(table,)), dict)
     else:
         console.text("there is no behaviour to draw")
 
@@ -117,7 +108,6 @@ def write_infer_reports(
     seconds: float,
     settings: Settings,
     code: Exit,
-    console: Console,
     odd: Sequence[Diagnostic] = (),
     table: CheckTable | None = None,
 ) -> None:
@@ -149,7 +139,6 @@ def write_infer_reports(
             file,
             run=_with_table(transcript, name, table),
             sequents=lambda: obligations,
-            write=console.document,
             graph=graph_of(problem, found),
         )
 
@@ -160,7 +149,6 @@ def write_behaviour_reports(
     seconds: float,
     settings: Settings,
     code: Exit,
-    console: Console,
     command: str,
     table: CheckTable | None = None,
 ) -> None:
@@ -171,9 +159,7 @@ def write_behaviour_reports(
     picture, made = picture_of(trace), replace(circumstances(seconds, settings, code), command=command)
     transcript = behaviour_transcript(trace, picture, made, seconds)
     for name, file in wanted:
-        write_report(
-            name, file, _with_table(transcript, name, table), dict, console.document, picture=picture
-        )
+        write_report(name, file, _with_table(transcript, name, table), dict, picture=picture)
 
 
 def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:

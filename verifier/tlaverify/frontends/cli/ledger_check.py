@@ -5,10 +5,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, refuse_keywords
-from tlaverify.frontends.cli.signals import final_exit
+from tlaverify.frontends.cli.signals import final_exit, reporting
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.compare import Comparison
@@ -27,28 +28,36 @@ def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
     The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
     """
-    return print_comparison(selectors, flags, all_changes=False, brief=not flags.verbose)
+    return print_comparison(
+        selectors, flags, all_changes=False, brief=not flags.verbose, reports=flags.reports or ()
+    )
 
 
 def print_comparison(
-    selectors: Sequence[str], flags: LedgerFlags, all_changes: bool, brief: bool = False
+    selectors: Sequence[str],
+    flags: LedgerFlags,
+    all_changes: bool,
+    brief: bool = False,
+    reports: Sequence[Path] = (),
 ) -> int:
     """Print how the modules differ from their ledgers; returns the exit code.
 
     all_changes  whether to print also the changes that are no regressions.
     brief        whether to shorten the report of an edit that has violated nothing.
+    reports      the report files; their extensions determine the formats.
     """
     from tlaverify.api.checking import CheckResult
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
     from tlaverify.frontends.cli.console import MAX_REMARKS, make_console
-    from tlaverify.frontends.cli.last_run import keep_record, transcript_of
     from tlaverify.frontends.cli.ledger_console import BriefGateObserver, gate_of
+    from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
+    from tlaverify.frontends.cli.transcripts import transcript_of
     from tlaverify.kernel.words import plural
     from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.tree import summary_line
 
-    settings = gate_settings(flags)
+    settings, wanted = gate_settings(flags), formats_of(reports)
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     console.limit_remarks(MAX_REMARKS if brief else None)
@@ -58,7 +67,10 @@ def print_comparison(
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
     transcript = transcript_of(CheckResult(work.run, work.project), settings, comparison.exit)
-    keep_record(replace(transcript, diagnostics=(*transcript.diagnostics, *failures)), settings, console)
+    reported = replace(transcript, diagnostics=(*transcript.diagnostics, *failures))
+    with reporting():
+        for name, file in wanted:
+            write_report(name, file, reported, lambda: sequents_of(work.project, settings))
     if console.machine:
         from tlaverify.api.documents.ledger import comparison_document
         from tlaverify.frontends.cli.reply import reply

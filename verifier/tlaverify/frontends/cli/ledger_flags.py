@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final
 
-from tlaverify.frontends.cli.flags import ConfirmFlags
+from tlaverify.frontends.cli.flags import ConfirmFlags, ReportFlags
 
 if TYPE_CHECKING:
     import typer
@@ -40,7 +40,7 @@ class LedgerFlags(ConfirmFlags):
 
 
 @dataclass(frozen=True, slots=True)
-class CheckFlags(LedgerFlags):
+class CheckFlags(ReportFlags, LedgerFlags):
     """The flags of ``check``, which does not use the cache by default."""
 
     trust_cache: Annotated[

@@ -39,9 +39,9 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.check.session.files import shown_path
     from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.console import make_console
-    from tlaverify.frontends.cli.last_run import keep_record, transcript_of
     from tlaverify.frontends.cli.ledger_console import FullGateObserver, gate_of
     from tlaverify.frontends.cli.reply import reply
+    from tlaverify.frontends.cli.transcripts import transcript_of
 
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json"), settings.output_format)
@@ -50,7 +50,6 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     observer = FullGateObserver(settings, console)
     work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
     transcript = transcript_of(CheckResult(work.run, work.project), settings, run_exit(work))
-    keep_record(transcript, settings, console)
     files: list[LedgerFile] = []
 
     def update_reply(refusals: Sequence[Diagnostic] = ()) -> None:

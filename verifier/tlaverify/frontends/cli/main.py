@@ -15,7 +15,6 @@ import typer
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli import (
-    check_last_run,
     check_list,
     check_stability,
     check_watch,
@@ -111,7 +110,6 @@ _command("repair")(
 _command("minimise", hidden=True)(prove_minimise.command)
 _command("audit", hidden=True)(explain_audit.command)
 _command("stability", hidden=True)(check_stability.command)
-_command("report", hidden=True)(check_last_run.command)
 _command("lsp")(lsp.command)
 _command("mcp")(mcp.command)
 _command("watch", hidden=True)(check_watch.command)

@@ -21,7 +21,6 @@ MODES: Final = {
     "watch": Mode("check", "--watch", "Check the proofs of a module whenever it is saved."),
     "list": Mode("check", "--list", "List theorems, steps and obligations."),
     "stability": Mode("check", "--stability", "Find brittle proofs."),
-    "report": Mode("check", "--last-run", "Write a report of the last run."),
     "show": Mode("explain", "--show", "Print what a step must prove."),
     "audit": Mode("explain", "--audit", "Show what theorems depend on."),
     "minimise": Mode("prove", "--minimise", "Remove the citations that a proof does not need."),

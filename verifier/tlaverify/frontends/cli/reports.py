@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -54,21 +54,13 @@ def write_report(
     file: Path,
     run: Transcript,
     sequents: Sequents,
-    write: Callable[[str], None],
     graph: LemmaDiagram | None = None,
     picture: Picture | None = None,
 ) -> None:
-    """Write a report; for ``-``, ``write`` prints it on standard output.
-
-    Raises UsageProblem if the file cannot be written.
-    """
+    """Raises UsageProblem if the file cannot be written."""
     from tlaverify.report.formats import document
 
-    text = document(name, run, sequents, graph, picture)
-    if str(file) == "-":
-        write(text.removesuffix("\n"))
-        return
-    write_text(file, text)
+    write_text(file, document(name, run, sequents, graph, picture))
 
 
 def write_text(file: Path, text: str) -> None:

@@ -100,8 +100,6 @@ def _wanted_schema(arguments: Sequence[str]) -> str | None:
 
     commands = [w for w in arguments if not w.startswith("-")]
     command = " ".join(commands[: 1 + (commands[:1] == ["ledger"])])
-    if command == "report":  # its --json takes a file
-        return None
     name = schema_name(command)
     words = [part for w in arguments for part in (w.split("=", 1) if w.startswith("--") else (w,))]
     formats = [value for flag, value in pairwise(words) if flag == "--output-format"]

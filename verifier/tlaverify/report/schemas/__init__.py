@@ -9,13 +9,7 @@ from typing import Any, Final
 
 FOLDER: Final = Path(__file__).parent
 
-_SHARED: Final = {
-    "all": "check",
-    "watch": "check",
-    "stability": "check",
-    "report": "check",
-    "ledger diff": "ledger-check",
-}
+_SHARED: Final = {"all": "check", "watch": "check", "stability": "check", "ledger diff": "ledger-check"}
 """The commands that print the document of another command."""
 
 _REFERENCE: Final = re.compile(r'"#/\$defs/(\w+)')
