@@ -62,16 +62,16 @@ def _place(path: str, first: int, last: int, column: int = 1) -> Place:
 def sample() -> Transcript:
     """Theorem Mixed with a step for each verdict and lemma Small, which is proved, in module Sample."""
     path = "/project/Sample.tla"
-    specs = [  # step, verdict, first line of its statement, line of its end, began, took
-        ("<1>1", "proved", 8, 9, 0.2, 0.004),
-        ("<1>2!<2>1", "refuted", 11, 12, 0.21, 1.5),
-        ("<1>2!<2>QED", "proved", 13, 14, 1.75, 0.02),
-        ("<1>3", "omitted", 15, 16, 0.0, 0.0),
-        ("<1>4", "unknown", 17, 18, 0.2, 0.7),
-        ("<1>QED", "error", 19, 20, 0.95, 0.3),
+    specs = [  # step, verdict, first line of its statement, line of its end, took
+        ("<1>1", "proved", 8, 9, 0.004),
+        ("<1>2!<2>1", "refuted", 11, 12, 1.5),
+        ("<1>2!<2>QED", "proved", 13, 14, 0.02),
+        ("<1>3", "omitted", 15, 16, 0.0),
+        ("<1>4", "unknown", 17, 18, 0.7),
+        ("<1>QED", "error", 19, 20, 0.3),
     ]
     obligations = []
-    for n, (name, verdict, first, last, began, took) in enumerate(specs):
+    for n, (name, verdict, first, last, took) in enumerate(specs):
         worked = verdict != "omitted"
         tried = Tried(
             "quick",
@@ -101,9 +101,6 @@ def sample() -> Transcript:
                 "" if verdict == "proved" else 'x < "</script>"',
                 CODES[verdict],
                 ("state </pre><script>", "  n = 3") if verdict == "refuted" else (),
-                f"worker {1 + n % 2}" if worked else "",
-                began,
-                began + took,
                 (tried, tried) if worked else (),
             )
         )

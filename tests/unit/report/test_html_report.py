@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Iterator
-from dataclasses import replace
 from html.parser import HTMLParser
 from typing import Any
 
@@ -18,7 +17,6 @@ from selenium.webdriver.support.select import Select
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
-from tlaverify.report.html.timeline import lanes_of
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 
 pytestmark = pytest.mark.slow
@@ -346,16 +344,3 @@ def test_the_page_says_when_what_and_of_which_texts(sample: Transcript) -> None:
 def test_text_cannot_become_markup_nor_hide() -> None:
     assert text("a\x00\x1b[1m\u202eb") == "a\ufffd\ufffd[1m[U+202E]b"
     assert tag("a", "<", href='"><b>') == '<a href="&quot;&gt;&lt;b&gt;">&lt;</a>'
-
-
-def test_a_worker_that_replaces_another_stands_in_its_lane(sample: Transcript) -> None:
-    first, second, third, *_ = (o for o in sample.obligations if o.worker)
-    lanes = lanes_of([first, second, third])
-    assert [[o.worker for o in lane] for lane in lanes] == [["worker 1", "worker 1"], ["worker 2"]]
-
-
-def test_what_overlaps_stands_in_lanes_of_its_own(sample: Transcript) -> None:
-    first, second, third, *_ = (replace(o, worker="cluster") for o in sample.obligations if o.worker)
-    assert lanes_of([first, second, third]) == [[first, second, third]]
-    longer = replace(first, ended=second.began + 0.1)
-    assert lanes_of([longer, second, third]) == [[longer, third], [second]]

@@ -42,9 +42,6 @@ def example(path="/p/M.tla") -> Transcript:
         'x = <"\u2028',
         "not-inductive",
         ("a", "b"),
-        "worker 1",
-        0.5,
-        1,
         (tried,),
     )
     leaf = CheckedStep("M!T!<1>1", "<1>1", place, place, "", 0, 0.0)

@@ -23,7 +23,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result, WorkerSpan, result_for
+from tlaverify.solvers.schedule.result import Result, result_for
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 INTERRUPTED: Final = "interrupted"
@@ -86,9 +86,8 @@ def run_project(
                 show(result)
             if options.fail_fast and not halted and not all(r.proved for r in results):
                 halted = STOPPED
-            before = time.perf_counter() - started
             found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known)
-        results += (_shifted(r, before) for r in found)
+        results += found
         cache_errors: list[Diagnostic] = []
         if caches is not None:
             cache_errors += disagreements(results, caches)
@@ -199,14 +198,6 @@ def _cached_results(
         for module in batch:
             results |= caches.modules.results(module.path, [o for t in module.known for o in t.obligations])
     return results
-
-
-def _shifted(result: Result, seconds: float) -> Result:
-    """The result with its span shifted by ``seconds``, to be relative to an earlier start."""
-    span = result.span
-    if span is None:
-        return result
-    return replace(result, span=WorkerSpan(span.worker, span.began + seconds, span.ended + seconds))
 
 
 def _with_results(

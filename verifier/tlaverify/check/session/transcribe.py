@@ -125,7 +125,6 @@ def checked(
              terminal.
     """
     solver, version, encoding, budget = provenance(result)
-    span = result.span
     counterexample = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
     explained = (
         counterexample if counterexample is not None and isinstance(counterexample, _Describable) else None
@@ -146,9 +145,6 @@ def checked(
         goal="" if result.proved else goal(result.id),
         code=explained.code if explained is not None else _code(result.verdict),
         counterexample=tuple(explained.lines((width or _WIDTH) - _GUTTER)) if explained is not None else (),
-        worker=span.worker if span is not None else "",
-        began=span.began if span is not None else 0.0,
-        ended=span.ended if span is not None else 0.0,
         tried=tuple(_transcribe_attempt(a) for a in result.attempts),
         confirmation=result.confirmation,
         breaks=explained.breaks if explained is not None else "",

@@ -46,8 +46,6 @@ class CheckedObligation:
     goal            its goal as TLA+ text if it is not proved.
     code            the code of its diagnostic; empty if it is proved, or if another diagnostic explains it.
     counterexample  the lines that explain the counterexample of a refuted one.
-    worker          the worker that handled it, from ``began`` to ``ended`` (seconds from the start of the
-                    run); empty if no worker was needed.
     confirmation    the second proof; None if none was requested.
     parts           for an unproved one, which actions and conjuncts hold and which are open.
     breaks          for a refuted one, what is false: ``Note(w2) breaks Fenced``, ``Fenced is false``.
@@ -69,9 +67,6 @@ class CheckedObligation:
     goal: str = ""
     code: str = ""
     counterexample: tuple[str, ...] = ()
-    worker: str = ""
-    began: float = 0.0
-    ended: float = 0.0
     tried: tuple[Tried, ...] = ()
     confirmation: Confirmation | None = None
     breaks: str = ""

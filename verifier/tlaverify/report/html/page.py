@@ -16,7 +16,6 @@ from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.proof_graph import graph_section
-from tlaverify.report.html.timeline import timeline
 from tlaverify.report.html.tree import anchors_of, proof_tree
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
@@ -33,12 +32,6 @@ def to_html(
     graph     the proof graph of an invariant that was found.
     """
     anchors = anchors_of(run.modules)
-    steps = {
-        o.id: names[o.step]
-        for module, names in zip(run.modules, anchors, strict=True)
-        for theorem in module.theorems
-        for o in theorem.obligations
-    }
     failing = [
         _failing(o, names[o.id], f"m{number}-L{o.place.line}")
         for number, (module, names) in enumerate(zip(run.modules, anchors, strict=True))
@@ -64,7 +57,6 @@ def to_html(
             _problems(run, failing),
             graph_section(graph) if graph is not None else None,
             _overview(run),
-            timeline(run, steps),
             tag("section", tag("h2", "Proofs"), _filters(run), *modules, id="proofs", tabindex=-1),
         ),
         footer(run),

@@ -12,7 +12,7 @@ from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.pool import Death, death
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
-from tlaverify.solvers.schedule.result import Attempt, Result, WorkerSpan, result_for
+from tlaverify.solvers.schedule.result import Attempt, Result, result_for
 from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.schedule.wire import Sender, pickle_message
@@ -43,9 +43,7 @@ def run_one(
     obligation: Obligation, prior: tuple[Attempt, ...], plan: Plan | None, workers: Workers
 ) -> Report:
     """Try to prove one obligation with existing workers.  ``prior`` are the attempts made already."""
-    job = ObligationJob(
-        index=0, goal=Goal(obligation), sender=Sender(), clock=lambda: 0.0, plan=plan, prior=prior
-    )
+    job = ObligationJob(index=0, goal=Goal(obligation), sender=Sender(), plan=plan, prior=prior)
     for _ in workers.run([job]):
         pass
     return job.report()
@@ -55,13 +53,7 @@ class ObligationJob:
     """The pool's job for one obligation.  It keeps the attempts of workers that have died."""
 
     def __init__(
-        self,
-        index: int,
-        goal: Goal,
-        sender: Sender,
-        clock: Callable[[], float],
-        plan: Plan | None,
-        prior: tuple[Attempt, ...] = (),
+        self, index: int, goal: Goal, sender: Sender, plan: Plan | None, prior: tuple[Attempt, ...] = ()
     ) -> None:
         self.index: Final = index
         self._plan: Final = plan
@@ -71,8 +63,6 @@ class ObligationJob:
         self._prior: list[Attempt] = [*prior]
         self._current: Attempt | None = None
         self._again: Attempt | None = None
-        self._clock: Final = clock
-        self._began = clock()
         self._worker = 0
         self._deaths = 0
         self._report: Report | None = None
@@ -80,15 +70,12 @@ class ObligationJob:
     def result(self) -> Result:
         report = self.report()
         solver = sum(a.outcome.seconds for a in report.attempts if a.outcome is not None and not a.cached)
-        worker = f"worker {self._worker}" if self._worker else "cluster"
-        span = WorkerSpan(worker, self._began, self._clock())
         return result_for(
             self._obligation,
             report.verdict,
             report.attempts,
             report.encode_seconds,
             solver_seconds=solver,
-            span=span,
             parts=report.parts,
             work=report.work,
             hint=report.hint,
@@ -104,8 +91,7 @@ class ObligationJob:
     def message(self, worker: int) -> bytes:
         if not self._worker and self._goal.began is not None:
             self._goal.began()
-        if worker != self._worker:
-            self._worker, self._began = worker, self._clock()
+        self._worker = worker
         try:
             message = self._sender.pack(self._obligation, worker)
             return pickle_message(Task(message, tuple(self._prior), self._plan))

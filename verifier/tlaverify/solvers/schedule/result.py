@@ -43,18 +43,6 @@ class Attempt:
 
 
 @dataclass(frozen=True, slots=True)
-class WorkerSpan:
-    """Which worker handled an obligation, and when, in wall seconds from the start of the run.
-
-    For reports only; no verdict depends on it.
-    """
-
-    worker: str
-    began: float
-    ended: float
-
-
-@dataclass(frozen=True, slots=True)
 class Confirmation:
     """A second, independent proof of a proved obligation.
 
@@ -100,7 +88,6 @@ class Result:
     rests_on               as in the obligation.
     encode_seconds         CPU time for producing the queries.
     solver_seconds         wall time in solvers.
-    span                   which worker handled it and when; None if no worker was needed.
     confirmation           the second proof; None if none was requested.
     parts                  for which actions and conjuncts an unproved obligation holds.
     work                   nominal seconds of solving and of reading the queries' texts; 0 if it was cached.
@@ -116,7 +103,6 @@ class Result:
     rests_on: tuple[Cited, ...] = ()
     encode_seconds: float = 0.0
     solver_seconds: float = 0.0
-    span: WorkerSpan | None = None
     confirmation: Confirmation | None = None
     parts: tuple[Parts, ...] = ()
     work: float = 0.0
@@ -137,7 +123,6 @@ def result_for(
     attempts: tuple[Attempt, ...] = (),
     encode_seconds: float = 0.0,
     solver_seconds: float = 0.0,
-    span: WorkerSpan | None = None,
     parts: tuple[Parts, ...] = (),
     work: float = 0.0,
     hint: str = "",
@@ -153,7 +138,6 @@ def result_for(
         rests_on=obligation.rests_on,
         encode_seconds=encode_seconds,
         solver_seconds=solver_seconds,
-        span=span,
         parts=parts,
         work=work,
         hint=hint,

@@ -52,9 +52,6 @@ def run(
     chosen = options or Options()
     started = time.perf_counter()
 
-    def clock() -> float:
-        return time.perf_counter() - started
-
     outcomes: list[Result | None] = [None] * len(obligations)
     stopped = interrupted = False
 
@@ -73,7 +70,7 @@ def run(
             seconds = expected or {}
             order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
             goals = (Goal(obligations[n], lent.token) for n in order)
-            for number, result in _results(goals, workers, own, clock):
+            for number, result in _results(goals, workers, own):
                 settle(order[number], result)
                 if chosen.fail_fast and not result.proved:
                     stopped = True
@@ -92,7 +89,7 @@ def run(
     kept = tuple(r for r in outcomes if r is not None)
     if not interrupted:
         charge(Operation.SOLVER_MICROSECOND, sum(map(nominal_microseconds, kept)))
-    return RunResult(kept, interrupted, stopped, clock(), restarts)
+    return RunResult(kept, interrupted, stopped, time.perf_counter() - started, restarts)
 
 
 def run_or_raise(
@@ -129,12 +126,11 @@ def results(
     Options and cache are as for ``run``.  Stopping the iteration early ends the workers of ``pool``.  To keep
     them, cancel the goals' tokens and iterate to the end.
     """
-    started = time.perf_counter()
     plan = plan_of(options, cache)
     finished, work = False, 0
     try:
         own = None if plan == pool.plan else plan
-        for number, result in _results(goals, pool.workers(), own, lambda: time.perf_counter() - started):
+        for number, result in _results(goals, pool.workers(), own):
             work += nominal_microseconds(result)
             yield number, result
         finished = True
@@ -151,9 +147,7 @@ def nominal_microseconds(result: Result) -> int:
     return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
-def _results(
-    goals: Iterable[Goal], workers: Workers, plan: Plan | None, clock: Callable[[], float]
-) -> Iterator[tuple[int, Result]]:
+def _results(goals: Iterable[Goal], workers: Workers, plan: Plan | None) -> Iterator[tuple[int, Result]]:
     """Yield each goal's index and result as soon as it is known."""
     sender = Sender()
     ready: list[tuple[int, Result]] = []
@@ -162,7 +156,7 @@ def _results(
         for number, goal in enumerate(goals):
             verdict = immediate_verdict(goal.obligation)
             if verdict is None:
-                yield ObligationJob(number, goal, sender, clock, plan)
+                yield ObligationJob(number, goal, sender, plan)
             else:
                 ready.append((number, result_for(goal.obligation, verdict)))
 
