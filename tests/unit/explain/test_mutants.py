@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from obligation_for_tlc import write_for_tlc
 
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
@@ -19,7 +20,6 @@ from tlaverify.explain.counterexample.finite_search import (
 from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.render.text import reading_lines
-from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
@@ -75,7 +75,7 @@ def messages(value: Value) -> int:
 
 def violated(tlc: Callable[..., str], obligation: Obligation, found: Counterexample, folder: Path) -> bool:
     """Whether the real TLC reports first that the goal is false in the exported counterexample."""
-    texts = tlc_module(obligation, found, "Shown")
+    texts = write_for_tlc(obligation, found, "Shown")
     (folder / "Shown.tla").write_text(texts.module, encoding="utf-8")
     (folder / "Shown.cfg").write_text(texts.configuration, encoding="utf-8")
     said = tlc(folder / "Shown.tla")

@@ -66,8 +66,9 @@ def _obligations(document: object) -> list[dict[str, str]]:
 
 @pytest.mark.slow
 def test_explain_shows_the_values(loaded: str, meter: Path) -> None:
-    said = verify(loaded, meter, "explain", "Meter!Kept", *QUICK)
+    said = verify(loaded, meter, "explain", "Meter!Kept", "--tla", "Shown.tla", *QUICK)
     assert said.returncode == 10
+    assert "Shown.tla was not written" in said.stdout and not (meter / "Shown.tla").exists()
     assert "not inductive: this state satisfies Inv, and Count leads to one that does not" in said.stdout
     assert "n = 4997" in said.stdout
     assert "n' = 5000   (was 4997)" in said.stdout

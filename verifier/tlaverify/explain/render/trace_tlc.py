@@ -7,21 +7,33 @@ as violated after exactly these steps, or a property.  A lasso must also satisfy
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.explain.counterexample.names import rename_model_values
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.tlc import TlcModule, atoms_of
 from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.kernel.term import Level, Symbol
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, Writer
-from tlaverify.models.evaluate.values import Model, Value
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
 from tlaverify.models.traces.trace import Trace, chosen_values
 
 _WIDTH: Final = 78
 _NUMBER_MARGIN: Final = 3
+
+
+@dataclass(frozen=True, slots=True)
+class TlcModule:
+    """The texts of ``NAME.tla`` and ``NAME.cfg``.
+
+    warning  why TLC cannot run them; empty if it can.
+    """
+
+    module: str
+    configuration: str
+    warning: str = ""
 
 
 def trace_module(trace: Trace, name: str, extended: str = "") -> TlcModule:
@@ -111,3 +123,16 @@ class _Writer:
 
     def _format_assignment(self, head: str, value: Value, indent: int) -> list[str]:
         return self.layout.assigned(head, rename_model_values(value, self.models), indent)
+
+
+def atoms_of(value: Value) -> Iterator[Value]:
+    """The numbers, strings and model values in a value."""
+    if isinstance(value, frozenset):
+        for v in ORDER.sorted(value):
+            yield from atoms_of(v)
+    elif isinstance(value, FiniteFunction):
+        for k, v in pairs(value).items():
+            yield from atoms_of(k)
+            yield from atoms_of(v)
+    else:
+        yield value

@@ -13,7 +13,7 @@ import typer
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 from tlaverify.frontends.cli.signals import final_exit
-from tlaverify.frontends.cli.traces import check_module_file, write_file, write_module, write_trace
+from tlaverify.frontends.cli.traces import check_module_file, write_file, write_trace
 
 if TYPE_CHECKING:
     from tlaverify.check.session.explanation import Explanation
@@ -34,7 +34,7 @@ class ExplainFlags(ProofFlags):
         typer.Option(
             "--tla",
             metavar="FILE",
-            help="Write the first counterexample as a module for TLC, and its .cfg beside it.",
+            help="Write a behaviour that violates the theorem as a module and .cfg for TLC.",
         ),
     ] = None
 
@@ -79,6 +79,10 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         console.text("interrupted: the other steps were not examined")
     elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
+    elif flags.tla is not None:
+        console.text(
+            f"{flags.tla} was not written: --tla needs a whole behaviour; --itf writes a single step"
+        )
     return final_exit(explain_exit(found), [Exit.FAILED] if found.has_counterexample else [])
 
 
@@ -96,7 +100,6 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
     import json
 
     from tlaverify.explain.render.itf import itf_object
-    from tlaverify.explain.render.tlc import tlc_module
 
     if flags.itf is None and flags.tla is None:
         return
@@ -113,5 +116,3 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
     if flags.itf is not None:
         found = itf_object(one.obligation, one.counterexample)
         write_file(flags.itf, json.dumps(found, indent=1, ensure_ascii=False) + "\n")
-    if flags.tla is not None:
-        write_module(flags.tla, tlc_module(one.obligation, one.counterexample, flags.tla.stem), console)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.check.session.module_files import require_generated, write_generated
 
 if TYPE_CHECKING:
-    from tlaverify.explain.render.tlc import TlcModule
+    from tlaverify.explain.render.trace_tlc import TlcModule
     from tlaverify.frontends.cli.console import Console
     from tlaverify.models.traces.trace import Trace
 

@@ -1,4 +1,4 @@
-"""Write a counterexample as a module with a configuration that TLC can run.
+"""Write a counterexample as a module with a configuration, so that TLC can judge our evaluator.
 
 The module contains the values of the constants, the two states, and all definitions that the obligation uses.
 TLC takes the step between the states, and reports that ``Goal`` is violated and ``Assumed`` is not.
@@ -9,8 +9,9 @@ comment says so. Nat and Int are replaced by finite intervals that contain the n
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
@@ -19,7 +20,8 @@ from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.tlc_names import TlcNames, is_infix
+from tlaverify.explain.render.tlc_names import TlcNames
+from tlaverify.explain.render.trace_tlc import TlcModule, atoms_of
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import PARTIAL
@@ -36,6 +38,7 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    declared_symbol,
     free_name,
     is_builtin,
     is_builtin_of,
@@ -44,7 +47,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Machine
-from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Undefined, Value, pairs, to_text
+from tlaverify.models.evaluate.values import ORDER, Model, Undefined, Value, to_text
 
 _STANDARD: Final = frozenset({"Naturals", "Integers", "Sequences", "FiniteSets", "TLC"})
 _RESERVED: Final = frozenset(
@@ -85,19 +88,25 @@ _WIDTH: Final = 78
 _NUMBER_MARGIN: Final = 3
 
 
-@dataclass(frozen=True, slots=True)
-class TlcModule:
-    """The texts of ``NAME.tla`` and ``NAME.cfg``.
-
-    warning  why TLC cannot run them; empty if it can.
-    """
-
-    module: str
-    configuration: str
-    warning: str = ""
+_WORD = re.compile(r"\w*[A-Za-z]\w*\Z")
 
 
-def tlc_module(obligation: Obligation, found: Counterexample, name: str) -> TlcModule:
+def is_infix(symbol: Symbol) -> bool:
+    r"""Whether the symbol is an infix operator: ``a \ll b``."""
+    return not _WORD.match(symbol.name.rsplit("!", 1)[-1]) and symbol.arity == 2
+
+
+class _SymbolNames(TlcNames):
+    def symbol(self, old: Symbol) -> Symbol:
+        """The symbol with a unique name; an infix operator of an instance gets a name made of letters."""
+        if is_infix(old) and "!" not in old.name and old.name not in self._taken:
+            self._taken.add(old.name)
+            return old
+        plain = old.name if not is_infix(old) and _WORD.match(old.name.replace("!", "_")) else "Op"
+        return declared_symbol(self.new(plain), old.kind, old.arity, old.level)
+
+
+def write_for_tlc(obligation: Obligation, found: Counterexample, name: str) -> TlcModule:
     writer = _Writer(obligation, found, name)
     if not writer.evaluable(obligation.goal):
         # TLC cannot search all values for a violation of the goal, so the module must supply the witnesses
@@ -118,7 +127,7 @@ class _Writer:
         self.facts = [f for f in facts if self.evaluable(f)]
         self.left_out = [f for f in facts if f not in self.facts]
         self.definitions = self._sort_used_definitions([*self.facts, obligation.goal])
-        self.names = TlcNames({*_RESERVED, name})
+        self.names = _SymbolNames({*_RESERVED, name})
         values = (self._value(d, self.machine, self.frame) for d in self.definitions)
         models = list(dict.fromkeys([*models_of(found), *(v for v in values if isinstance(v, Model))]))
         chosen = chosen_names(obligation, self.machine, self.frame)
@@ -417,19 +426,6 @@ def _is_total_equation(term: Term) -> bool:
         for t in subterms(inner)
         if isinstance(t, Apply)
     )
-
-
-def atoms_of(value: Value) -> Iterator[Value]:
-    """The numbers, strings and model values in a value."""
-    if isinstance(value, frozenset):
-        for v in ORDER.sorted(value):
-            yield from atoms_of(v)
-    elif isinstance(value, FiniteFunction):
-        for k, v in pairs(value).items():
-            yield from atoms_of(k)
-            yield from atoms_of(v)
-    else:
-        yield value
 
 
 def _collapse_blank_lines(lines: Sequence[str]) -> Iterator[str]:

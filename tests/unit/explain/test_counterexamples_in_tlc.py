@@ -8,12 +8,12 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from obligation_for_tlc import write_for_tlc
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
 from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
-from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
@@ -59,7 +59,7 @@ THEOREM Weighed == ASSUME NEW n \\in 1..2, Weight(n) \\in Nat PROVE Weight(n) = 
 
 def check(obligation: Obligation, found: Counterexample, folder: Path, name: str = "Shown") -> str:
     """The module's text, after reading it, and evaluating in it what TLC is to evaluate."""
-    texts = tlc_module(obligation, found, name)
+    texts = write_for_tlc(obligation, found, name)
     path = folder / f"{name}.tla"
     path.write_text(texts.module, encoding="utf-8")
     module = load_module(path).main
@@ -164,7 +164,7 @@ def test_tlc_reports_the_violation(name: str, tlc: Callable[..., str], tmp_path:
     (obligation,) = theorems[name]
     found = find_counterexample(obligation)
     assert found is not None
-    texts = tlc_module(obligation, found, "Shown")
+    texts = write_for_tlc(obligation, found, "Shown")
     assert not texts.warning
     (tmp_path / "Shown.tla").write_text(texts.module, encoding="utf-8")
     (tmp_path / "Shown.cfg").write_text(texts.configuration, encoding="utf-8")
@@ -180,7 +180,7 @@ def test_numbers_that_tlc_cannot_read_are_reported(tmp_path: Path) -> None:
     ((obligation,),) = (t.obligations for t in obligations_of(program.main, program))
     found = find_counterexample(obligation)
     assert found is not None
-    assert "2^31" in tlc_module(obligation, found, "Shown").warning
+    assert "2^31" in write_for_tlc(obligation, found, "Shown").warning
 
 
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/paxos.toml").read_text(encoding="utf-8"))["mutant"]
