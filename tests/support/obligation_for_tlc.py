@@ -24,7 +24,6 @@ from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.explain.render.trace_tlc import TlcModule, atoms_of
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.operators import PARTIAL
 from tlaverify.kernel.rewrite import children, expand_call, map_children, subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import (
@@ -82,8 +81,8 @@ _RESERVED: Final = frozenset(
     )
 )
 """The names that the extended modules define."""
-_MAX_INT: Final = 2**31 - 1
-"""TLC's integers have 32 bits."""
+_PARTIAL: Final = ("CASE", "APPLY", "UNSPECIFIED", "^", "\\div", "%", "&", "/", "Head", "Tail", "SubSeq")
+"""The operators that have no value for some arguments of the right kinds."""
 _WIDTH: Final = 78
 _NUMBER_MARGIN: Final = 3
 
@@ -112,7 +111,7 @@ def write_for_tlc(obligation: Obligation, found: Counterexample, name: str) -> T
         # TLC cannot search all values for a violation of the goal, so the module must supply the witnesses
         case = focus(obligation, found)
         constants = {**found.constants, **dict(case.values)}
-        instance = replace(obligation, declared=case.obligation.declared, goal=case.obligation.goal)
+        instance = replace(obligation, declared=(*obligation.declared, *dict(case.values)), goal=case.goal)
         writer = _Writer(instance, replace(found, constants=constants), name)
     return writer.write()
 
@@ -234,9 +233,8 @@ class _Writer:
             config += [f"PROPERTY {held}", f"PROPERTY {wanted}"]
         else:
             config += [f"INVARIANT {self.assumed}", f"INVARIANT {self.goal}"]
-        warning = "" if -_MAX_INT <= low <= high <= _MAX_INT else "TLC cannot read numbers >= 2^31"
         text = "\n".join(_collapse_blank_lines([*lines, "===="])) + "\n"
-        return TlcModule(text, "\n".join(config) + "\n", warning)
+        return TlcModule(text, "\n".join(config) + "\n")
 
     def _strings(self) -> Iterator[str]:
         """Define a tuple of all strings in order, as TLC's CHOOSE prefers the first string it reads."""
@@ -422,7 +420,7 @@ def _is_total_equation(term: Term) -> bool:
     if not is_builtin(inner, "=") and not is_builtin(inner, "\\in"):
         return False
     return all(
-        t.op.kind is not Kind.DEFINED and (t.op.kind is not Kind.BUILTIN or t.op.name not in PARTIAL)
+        t.op.kind is not Kind.DEFINED and (t.op.kind is not Kind.BUILTIN or t.op.name not in _PARTIAL)
         for t in subterms(inner)
         if isinstance(t, Apply)
     )

@@ -173,16 +173,6 @@ def test_tlc_reports_the_violation(name: str, tlc: Callable[..., str], tmp_path:
     assert "Assumed" not in said.partition("Error: ")[2].partition("\n")[0]
 
 
-def test_numbers_that_tlc_cannot_read_are_reported(tmp_path: Path) -> None:
-    text = "EXTENDS Integers\nVARIABLE x\nTHEOREM x = 2^31 => x = 2147483649 OBVIOUS"
-    (tmp_path / "Big.tla").write_text(f"---- MODULE Big ----\n{text}\n====\n", encoding="utf-8")
-    program = load_module(tmp_path / "Big.tla")
-    ((obligation,),) = (t.obligations for t in obligations_of(program.main, program))
-    found = find_counterexample(obligation)
-    assert found is not None
-    assert "2^31" in write_for_tlc(obligation, found, "Shown").warning
-
-
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/paxos.toml").read_text(encoding="utf-8"))["mutant"]
 
 

@@ -82,7 +82,7 @@ MIXED = (None, Unknown("budget"), Omitted(), Error("no <arity> & so on"), Refute
 
 def test_json_has_the_keys_of_the_design():
     value = json.loads(document("json", example(*MIXED)))
-    assert value["format"] == 1
+    assert value["format"] == 2
     assert value["selected"] == "all"
     assert {
         "modules": 1, "theorems": 2, "steps": 5, "obligations": 6, "proved": 2, "refuted": 1, "unknown": 1,

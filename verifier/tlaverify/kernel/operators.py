@@ -24,7 +24,6 @@ class Operator:
     gives     the kind of its value.
     meaning   its syntax or its name.
     level     the minimal level of an application; None: the maximum of the arguments' levels.
-    partial   TLA+ does not define its value for some arguments of the right kinds.
     infinite  its value may be an infinite set, or a set with too many elements to enumerate.
     module    the standard module that defines it.  It has a name only where that module is extended or
               instantiated.
@@ -36,7 +35,6 @@ class Operator:
     gives: str
     meaning: str
     level: Level | None = None
-    partial: bool = False
     infinite: bool = False
     module: str = ""
 
@@ -51,7 +49,6 @@ def _row(
     meaning: str,
     level: Level | None = None,
     *,
-    partial: bool = False,
     infinite: bool = False,
     module: str = "",
 ) -> Operator:
@@ -66,7 +63,6 @@ def _row(
         gives=gives,
         meaning=meaning,
         level=level,
-        partial=partial,
         infinite=infinite,
         module=module,
     )
@@ -84,7 +80,7 @@ OPERATORS: Final[dict[str, Operator]] = {o.name: o for o in (
     _row("=>", "formula formula -> formula", "implication"),
     _row("<=>", "formula formula -> formula", "equivalence"),
     _row("IF", "formula any any -> any", "IF(test, then, else)"),
-    _row("CASE", "formula any * -> any", "CASE(p1, e1, ..., pn, en[, other])", partial=True),
+    _row("CASE", "formula any * -> any", "CASE(p1, e1, ..., pn, en[, other])"),
     _row("=", "any any -> formula", "equality"),
     # sets
     _row("BOOLEAN", "-> set", "{TRUE, FALSE}"),
@@ -99,9 +95,9 @@ OPERATORS: Final[dict[str, Operator]] = {o.name: o for o in (
     _row("SUBSET", "set -> set", "powerset", infinite=True),
     _row("\\X", "set * -> set", "Cartesian product (flat)", infinite=True),
     # functions, tuples, records; r.f is APPLY(r, "f") and f[a, b] is APPLY(f, <<a, b>>)
-    _row("APPLY", "function any -> any", "f[e]", partial=True),
+    _row("APPLY", "function any -> any", "f[e]"),
     # no module can write this operator, so no proof can assume anything about its values
-    _row("UNSPECIFIED", "any any -> any", "f[e] if e does not match the tuple pattern of f", partial=True),
+    _row("UNSPECIFIED", "any any -> any", "f[e] if e does not match the tuple pattern of f"),
     _row("DOMAIN", "function -> set", "domain"),
     _row("[->]", "set set -> set", "[S -> T]", infinite=True),
     # nested and several updates are nested EXCEPTs
@@ -127,25 +123,25 @@ OPERATORS: Final[dict[str, Operator]] = {o.name: o for o in (
     _row("+", "number number -> number", "sum", module="Naturals"),
     _row("-", "number number -> number", "difference", module="Naturals"),
     _row("*", "number number -> number", "product", module="Naturals"),
-    _row("^", "number number -> number", "power", partial=True, module="Naturals"),
-    _row("\\div", "number number -> number", "floored quotient", partial=True, module="Naturals"),
-    _row("%", "number number -> number", "remainder, with divisor > 0", partial=True, module="Naturals"),
+    _row("^", "number number -> number", "power", module="Naturals"),
+    _row("\\div", "number number -> number", "floored quotient", module="Naturals"),
+    _row("%", "number number -> number", "remainder, with divisor > 0", module="Naturals"),
     _row("<", "number number -> formula", "less (> is turned round)", module="Naturals"),
     _row("<=", "number number -> formula", "less or equal (>= is turned round)", module="Naturals"),
     _row("..", "number number -> set", "integer interval", module="Naturals"),
-    _row("&", "number number -> number", "bitwise and of naturals", partial=True, module="Bitwise"),
+    _row("&", "number number -> number", "bitwise and of naturals", module="Bitwise"),
     _row("Int", "-> set", "integers", infinite=True, module="Integers"),
     _row("-.", "number -> number", "negative", module="Integers"),
     _row("Real", "-> set", "reals", infinite=True, module="Reals"),
-    _row("/", "number number -> real", "quotient", partial=True, module="Reals"),
+    _row("/", "number number -> real", "quotient", module="Reals"),
     _row("Infinity", "-> real", "greater than all reals", module="Reals"),
     _row("Seq", "set -> set", "Seq(S)", infinite=True, module="Sequences"),
     _row("Len", "sequence -> number", "length", module="Sequences"),
     _row("Append", "sequence any -> sequence", "Append(s, e)", module="Sequences"),
-    _row("Head", "sequence -> any", "first", partial=True, module="Sequences"),
-    _row("Tail", "sequence -> sequence", "all but the first", partial=True, module="Sequences"),
+    _row("Head", "sequence -> any", "first", module="Sequences"),
+    _row("Tail", "sequence -> sequence", "all but the first", module="Sequences"),
     _row("\\o", "sequence sequence -> sequence", "concatenation", module="Sequences"),
-    _row("SubSeq", "sequence number number -> sequence", "SubSeq(s, m, n)", partial=True, module="Sequences"),
+    _row("SubSeq", "sequence number number -> sequence", "SubSeq(s, m, n)", module="Sequences"),
 )}  # fmt: skip
 """All operators by name.  Derived forms never occur in terms: ``#``, ``\\notin``, ``>``, ``>=``, ``\\equiv``
 are rewritten (``a # b`` is ``~(a = b)``, ``a >= b`` is ``b <= a``, ...)."""
@@ -175,7 +171,6 @@ SETS: Final = _names(lambda o: o.gives == "set" and o.takes)
 BUILDERS: Final = _names(lambda o: o.infinite and o.takes)
 """Sets that contain everything built from elements of other sets: ``SUBSET S``, ``[S -> T]``, ``S \\X T``."""
 
-PARTIAL: Final = _names(lambda o: o.partial)
 
 SET_OPERATIONS: Final = _names(lambda o: o.gives == "set" and o.takes == ("set", "set") and not o.infinite)
 """``\\cup``, ``\\cap`` and ``\\``."""

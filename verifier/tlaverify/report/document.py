@@ -13,7 +13,7 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.serialise import INLINE, JsonObject, serialise
 
-FORMAT: Final = 1
+FORMAT: Final = 2
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""
 
 INTERRUPTED: Final = "interrupted"

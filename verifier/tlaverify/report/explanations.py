@@ -9,7 +9,6 @@ from tlaverify.check.session.results import Run
 from tlaverify.check.session.suggestions import find_smaller_steps
 from tlaverify.check.session.transcribe import checked_theorem
 from tlaverify.explain.claim import theorem_id
-from tlaverify.explain.render.condition_text import condition_lines
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
@@ -49,8 +48,6 @@ def advice_lines(one: Explanation, width: int, hinted: bool = False) -> list[str
     out: list[str] = []
     if one.result.parts:
         out += ["", *map(str, one.result.parts)]
-    if one.reading is not None and one.missing is None and one.reading.forgotten is None:
-        out += condition_lines(one.condition, width)
     if one.claim is not None:
         out += one.claim.lines(width)
     if hinted:

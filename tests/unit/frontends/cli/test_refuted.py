@@ -78,16 +78,14 @@ def test_explain_shows_the_values(loaded: str, meter: Path) -> None:
 
 
 @pytest.mark.slow
-def test_the_counterexample_is_shown_and_written_before_its_condition_is_known(
-    loaded: str, meter: Path
-) -> None:
+def test_the_counterexample_is_written_before_it_is_shown(loaded: str, meter: Path) -> None:
     command = [loaded, "explain", "Meter!Kept", "--itf", "trace.json", *QUICK]
     with subprocess.Popen(command, cwd=meter, stdout=subprocess.PIPE, text=True) as running:
         assert running.stdout is not None
         lines = iter(running.stdout.readline, "")
         assert any(line.startswith("not inductive") for line in lines)
         assert json.loads((meter / "trace.json").read_text(encoding="utf-8"))["states"]
-        assert any("when it fails" in line for line in lines)
+        running.stdout.read()
     assert running.returncode == 10
 
 

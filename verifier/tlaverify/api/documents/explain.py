@@ -13,7 +13,6 @@ from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.check.session.transcribe import checked
 from tlaverify.explain.claim import ClaimSearch
-from tlaverify.explain.render.condition_text import condition_object
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
@@ -49,7 +48,6 @@ class ExplanationJson:
     step: str
     verdict: str
     counterexample: JsonObject | None
-    condition: JsonObject | None
     claim: ClaimJson | None
     parts: Sequence[Parts]
     missing: MissingJson | None
@@ -132,7 +130,6 @@ def _describe_explanation(explanation: Explanation) -> ExplanationJson:
         step=explanation.obligation.step,
         verdict="refuted" if explanation.counterexample is not None else "unknown",
         counterexample=counterexample_object(explanation.reading) if explanation.reading else None,
-        condition=condition_object(explanation.condition) if explanation.condition else None,
         claim=_describe_claim(explanation.claim) if explanation.claim else None,
         parts=explanation.result.parts,
         missing=None

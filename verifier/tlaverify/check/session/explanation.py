@@ -1,4 +1,4 @@
-"""Explain why steps fail: counterexamples, their conditions, missing citations, false theorems."""
+"""Explain why steps fail: counterexamples, missing citations, false theorems."""
 
 from __future__ import annotations
 
@@ -19,7 +19,6 @@ if TYPE_CHECKING:  # most of these imports are needed only after a failure
     from tlaverify.explain.citations.premises import MissingPremises
     from tlaverify.explain.citations.stuttering import Stuttering
     from tlaverify.explain.claim import ClaimSearch
-    from tlaverify.explain.conditions.condition import Condition
     from tlaverify.explain.counterexample.finite_search import Counterexample
     from tlaverify.explain.counterexample.reading import Reading
     from tlaverify.kernel.sequent import Obligation
@@ -34,7 +33,6 @@ class Explanation:
     """The explanation of one unproved obligation.
 
     reading    the interpretation of the counterexample.
-    condition  the condition under which the obligation fails.
     missing    citations that make it provable.
     premises   what a cited lemma needs, and the step does not give.
     stuttering  cited facts that leave out stuttering steps.
@@ -45,7 +43,6 @@ class Explanation:
     result: Result
     counterexample: Counterexample | None = None
     reading: Reading | None = None
-    condition: Condition | None = None
     missing: MissingCitations | None = None
     stuttering: Stuttering | None = None
     claim: ClaimSearch | None = None
@@ -108,7 +105,7 @@ class Explainer:
 
     def advised(self, one: Explanation) -> Explanation:
         """Complete the explanation with the analyses that are slower than the counterexample search."""
-        one = self._with_citations_or_condition(one)
+        one = self._with_citations(one)
         claim = self.claim(one.obligation, one.counterexample)
         if claim is not None:
             self._claimed.append(claim.claim.theorem)
@@ -166,15 +163,10 @@ class Explainer:
     def _standing(self) -> FactChecker:
         return FactChecker(self._project, self._options, self._pool)
 
-    def _with_citations_or_condition(self, one: Explanation) -> Explanation:
-        """Add the missing citations; if there are none, the condition under which the obligation fails."""
+    def _with_citations(self, one: Explanation) -> Explanation:
+        """Add the missing citations; if there are none, the cited facts that leave out stuttering steps."""
         from tlaverify.explain.citations.missing import may_be_missing, missing_citations
         from tlaverify.explain.citations.stuttering import left_out_stuttering
-        from tlaverify.explain.conditions.condition import Provers, find_condition
-
-        def proved_at_length(obligations: Sequence[Obligation]) -> list[bool]:
-            options = replace(self._options, fail_fast=False)
-            return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
         obligation, counterexample, proved = one.obligation, one.counterexample, self._trials(4)
         # A missing premise is the cause, and the nearest citations for it have been tried.
@@ -183,9 +175,4 @@ class Explainer:
                 one = replace(one, missing=missing_citations(obligation, proved, self._standing))
             if one.missing is None and counterexample is None:
                 one = replace(one, stuttering=left_out_stuttering(obligation, proved))
-        if counterexample is None or one.missing or (one.reading is not None and one.reading.forgotten):
-            return one
-        condition = find_condition(
-            obligation, counterexample, Provers(proved_at_length, self._trials(4)), self._pool.open_context
-        )
-        return replace(one, condition=condition)
+        return one

@@ -88,7 +88,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
         reasons = why_false(machine, obligation.goal, frame)
         action = action_taken(machine, stated, frame)
         chosen = chosen_names(obligation, machine, frame)
-        case = [s.name for s, _ in focus(obligation, found).of_action]
+        case = [s.name for s in focus(obligation, found).of_action]
     except (OutOfFuel, RecursionError):
         reasons, action, chosen, case = [], None, {}, []
     names = _plain_names(found, chosen)

@@ -1,1 +1,1 @@
-"""Print a ``Counterexample``, ``Condition`` or ``Trace`` as text, JSON, ITF, a picture or a TLC module."""
+"""Print a ``Counterexample`` or ``Trace`` as text, JSON, ITF, a picture or a TLC module."""

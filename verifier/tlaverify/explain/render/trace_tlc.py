@@ -26,14 +26,10 @@ _NUMBER_MARGIN: Final = 3
 
 @dataclass(frozen=True, slots=True)
 class TlcModule:
-    """The texts of ``NAME.tla`` and ``NAME.cfg``.
-
-    warning  why TLC cannot run them; empty if it can.
-    """
+    """The texts of ``NAME.tla`` and ``NAME.cfg``."""
 
     module: str
     configuration: str
-    warning: str = ""
 
 
 def trace_module(trace: Trace, name: str, extended: str = "") -> TlcModule:

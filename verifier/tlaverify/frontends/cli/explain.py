@@ -109,7 +109,7 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
         console.text("no counterexample was found: no file was written")
         return
     if way is not None:
-        write_trace(way, flags.itf, flags.tla, console)
+        write_trace(way, flags.itf, flags.tla)
         return
     if one is None or one.counterexample is None:
         return

@@ -195,7 +195,7 @@ def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> No
         else:
             module = violation.trace.instance.system.module
             extended = "" if Path(module.path).is_file() else report.subject.system.module.name
-            write_trace(violation.trace, flags.itf, flags.tla, console, extended)
+            write_trace(violation.trace, flags.itf, flags.tla, extended)
 
 
 def print_document(

@@ -33,7 +33,7 @@ def write_files(result: ExploredModel, flags: RunFlags, ledgers: Path, console: 
             f.witness for f in findings if f.witness
         ]
         if traces:
-            write_trace(traces[0], flags.itf, None, console)
+            write_trace(traces[0], flags.itf, None)
         console.text(f"the trace is in {flags.itf}" if traces else f"there is no trace for {flags.itf}")
     if flags.graph is not None and exploration.checker is not None:
         extent = exploration.coverage.extent

@@ -11,7 +11,6 @@ from tlaverify.check.session.module_files import require_generated, write_genera
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.trace_tlc import TlcModule
-    from tlaverify.frontends.cli.console import Console
     from tlaverify.models.traces.trace import Trace
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
@@ -35,9 +34,7 @@ def check_module_file(path: Path | None, flag: str) -> None:
         require_generated(file)
 
 
-def write_trace(
-    trace: Trace, itf: Path | None, tla: Path | None, console: Console, extended: str = ""
-) -> None:
+def write_trace(trace: Trace, itf: Path | None, tla: Path | None, extended: str = "") -> None:
     """Write the trace to the requested files.  Raises UsageProblem if this is impossible."""
     from tlaverify.explain.render.trace_text import trace_itf
     from tlaverify.explain.render.trace_tlc import trace_module
@@ -45,16 +42,14 @@ def write_trace(
     if itf is not None:
         write_file(itf, json.dumps(trace_itf(trace), indent=1, ensure_ascii=False) + "\n")
     if tla is not None:
-        write_module(tla, trace_module(trace, tla.stem, extended), console)
+        _write_module(tla, trace_module(trace, tla.stem, extended))
 
 
-def write_module(path: Path, module: TlcModule, console: Console) -> None:
+def _write_module(path: Path, module: TlcModule) -> None:
     """Write a module for TLC with its configuration.  Raises UsageProblem if this would replace another
     file."""
     for file, text in ((path, module.module), (path.with_suffix(".cfg"), module.configuration)):
         write_generated(file, text)
-    if module.warning:
-        console.text(f"warning: {path}: {module.warning}")
 
 
 def write_file(path: Path, text: str) -> None:
