@@ -14,7 +14,7 @@ from tlaverify.api.advice import Advice
 from tlaverify.api.check_request import CheckObserver, CheckRequest
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.model_task import ModelTask
-from tlaverify.api.selection import Selection, select_module
+from tlaverify.api.selection import CheckSelection, select_module
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.session.caching import Caches, open_caches
 from tlaverify.check.session.cited import add_cited
@@ -140,7 +140,7 @@ def check(
 
 
 def check_selection(
-    selection: Selection,
+    selection: CheckSelection,
     request: CheckRequest,
     observer: CheckObserver,
     caches: Caches | None,
@@ -166,7 +166,7 @@ def check_selection(
 
 
 def _check_proofs(
-    selection: Selection,
+    selection: CheckSelection,
     request: CheckRequest,
     observer: CheckObserver,
     caches: Caches | None,
@@ -197,7 +197,7 @@ def _check_proofs(
 
 
 def _read_proofs(
-    selection: Selection, request: CheckRequest, advice: Advice, caches: Caches | None, pool: WorkerPool
+    selection: CheckSelection, request: CheckRequest, advice: Advice, caches: Caches | None, pool: WorkerPool
 ) -> Project:
     """Read the selected and the cited modules, except those whose results are in the cache."""
     if (proofs := selection.proofs) is None:
@@ -228,7 +228,9 @@ def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
     return find
 
 
-def _account_for_files(selection: Selection, result: CheckResult, observer: Observer) -> list[Diagnostic]:
+def _account_for_files(
+    selection: CheckSelection, result: CheckResult, observer: Observer
+) -> list[Diagnostic]:
     """An error for each argument that was not checked, and the notes for the summary."""
     problems = []
     if all(report.table.rows for report in result.models):  # the modules of an unread model are unknown

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from tlaverify.api.check_request import CheckObserver, CheckRequest
 from tlaverify.api.model_cache import CachedModel, ModelReport
 from tlaverify.api.model_task import roots_beside
-from tlaverify.api.selection import Selection
+from tlaverify.api.selection import CheckSelection
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def check_models(
-    selection: Selection,
+    selection: CheckSelection,
     project: Project,
     run: Run,
     request: CheckRequest,

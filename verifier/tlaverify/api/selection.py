@@ -19,7 +19,7 @@ from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 
 @dataclass(frozen=True, slots=True)
-class Selection:
+class CheckSelection:
     """What the selectors ``texts`` and the expression ``keywords`` select.
 
     only         "proofs" or "models"; None for both.
@@ -53,7 +53,7 @@ def select_paths(
     only: str | None = None,
     skip_models: Sequence[Path] = (),
     given: ModelRecord = NO_OVERRIDES,
-) -> Selection:
+) -> CheckSelection:
     """Without ``texts``, select everything in the configured paths, or else in the working directory.
 
     given  overrides the settings of each model.
@@ -73,7 +73,7 @@ def select_paths(
         unmatched = [*filter(is_configuration, texts)]
     else:
         unmatched = [text for text in texts if proofs is None and not found.get(text)]
-    return Selection(
+    return CheckSelection(
         texts,
         folders,
         keywords,
@@ -87,7 +87,7 @@ def select_paths(
 
 def select_module(
     module: Module, selector: str, job: Job, *, only: str | None = None, skip_models: Sequence[Path] = ()
-) -> Selection:
+) -> CheckSelection:
     """Select a module with its models, or some of its proofs.  Its file need not exist."""
     if only not in (None, "proofs", "models"):
         raise UsageProblem(f"only takes proofs or models, not {only!r}")
@@ -101,7 +101,7 @@ def select_module(
         project = Project((), partial=True, workspace=lambda: workspace)
     else:
         project = add_cited(job.project(module, selector))
-    return Selection(
+    return CheckSelection(
         texts,
         folders,
         only=only,
