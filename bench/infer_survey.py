@@ -57,9 +57,7 @@ def survey(command: list[str], names: list[str], log: Path, limit: float, early:
             ended = process.poll() is not None
             text = log.read_text(encoding="utf-8", errors="replace")
             for name in names:
-                if re.search(
-                    rf"^{name} is (proved for constants of every size|false in a reach)", text, re.M
-                ):
+                if re.search(rf"^{name} is (proved for |false in a reach)", text, re.M):
                     settled.setdefault(name, used)
             if used > 1.5 * limit:
                 process.kill()

@@ -1,11 +1,14 @@
 """Compare how TLC and we read random projects of several files.
 
     python -m bench random_projects ANSWERS.json [--tlc CLASSPATH --count N] [--keep FOLDER]
+    python -m bench random_projects --proofs [--count N] [--keep FOLDER]
 
 A project has modules in its own folder and in two -I folders, nested and appended modules, instances, and few
 names, so that they repeat.  Its main module defines ``Probe``.  With ``--tlc``, a recent TLC with the
 CommunityModules evaluates it, and the values go to ANSWERS.json.  Then ``verify check`` must find the same
 value, or refuse the project.  The exit code is 1 if it does neither.
+
+With ``--proofs``, the projects cite theorems instead (``random_citations``).
 
 TLC can be wrong, too: project 653 shows ``findings/tlc-inherited-constant-ignores-with.sh``.
 """
@@ -26,6 +29,8 @@ from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 from random import Random
+
+from random_citations import check_project
 
 from tlaverify.frontends.cli.start import run
 
@@ -238,7 +243,9 @@ def compare(seed: int, digest: str, value: str | None, folder: Path) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("answers", type=Path)
+    kind = parser.add_mutually_exclusive_group(required=True)
+    kind.add_argument("answers", type=Path, nargs="?")
+    kind.add_argument("--proofs", action="store_true")
     parser.add_argument("--tlc", metavar="CLASSPATH")
     parser.add_argument("--count", type=int, default=500)
     parser.add_argument(
@@ -251,8 +258,13 @@ def main() -> int:
         if given.tlc:
             answers = ask_tlc(range(given.count), given.tlc, folder)
             given.answers.write_text(json.dumps(answers, indent=0) + "\n", encoding="utf-8")
-        for seed, (digest, value) in json.loads(given.answers.read_text(encoding="utf-8")).items():
-            outcome = compare(int(seed), digest, value, folder / seed)
+        known = {} if given.proofs else json.loads(given.answers.read_text(encoding="utf-8"))
+        for seed in map(str, range(given.count)) if given.proofs else known:
+            if given.proofs:
+                outcome = check_project(int(seed), folder / seed)
+            else:
+                digest, value = known[seed]
+                outcome = compare(int(seed), digest, value, folder / seed)
             outcomes[outcome] += 1
             if outcome.startswith("WRONG"):
                 print(f"project {seed}: {outcome}", flush=True)

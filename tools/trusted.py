@@ -65,7 +65,9 @@ RESOURCES = ("kernel.work", "kernel.meter", "kernel.garbage")
 """Modules that count or limit work, or tune the cycle collector.  They see no terms and return nothing."""
 UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, *RESOURCES, "kernel.lint")
 ALONE = (
+    "check.audit.citations",
     "check.audit.dependencies",
+    "check.audit.meanings",
     "check.session.cited",
     "check.session.links",
     "check.session.run",

@@ -60,7 +60,8 @@ def repair_exit(result: ModuleRepair) -> Exit:
         return Exit.INTERRUPTED
     if any(violation.decision.contradictory for violation in result.violations):
         return Exit.INTERNAL
-    if result.violations or (result.run is not None and result.run.contradictory):
+    is_vacuous = any(error.code == "contradictory" for error in result.errors)
+    if result.violations or is_vacuous or (result.run is not None and result.run.contradictory):
         return Exit.FAILED
     done = result.proved and not result.unfinished
     if result.unreadable:

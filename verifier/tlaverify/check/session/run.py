@@ -128,7 +128,7 @@ def run_project(
 
 
 def _with_text_if_needed(module: SelectedModule, assumed: Assumed, project: Project) -> SelectedModule:
-    """Read a cached module if its theorems rest on other assumptions now, because a linked proof has changed."""
+    """Read a cached module if a linked proof has changed the assumptions under its theorems."""
     if module.record is None or assumed[module.path].items() <= module.searched.items():
         return module
     snapshot = project.workspace().snapshot(module.path, module.roots)

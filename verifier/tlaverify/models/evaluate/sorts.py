@@ -26,9 +26,10 @@ class Sort:
     counted  whether numbers of this sort are compared by ``<`` or used in calculations.  Others may stand for
              elements of any sort, as in ``1..2 \cup Car``.
     mixed    whether it is used with different shapes, as a value for "none" often is.
+    labels   the strings of this sort that the terms mention.
     """
 
-    __slots__ = ("_same", "counted", "fields", "mixed", "parts", "shape")
+    __slots__ = ("_same", "counted", "fields", "labels", "mixed", "parts", "shape")
 
     def __init__(self, shape: str = "", *parts: Sort, fields: Mapping[str, Sort] | None = None) -> None:
         self.shape = shape
@@ -36,6 +37,7 @@ class Sort:
         self.fields = dict(fields or {})
         self.counted = False
         self.mixed = False
+        self.labels: frozenset[str] = frozenset()
         self._same: Sort | None = None
 
     @property
@@ -61,6 +63,7 @@ class Sort:
         elif a.shape == b.shape:
             b._same = a
             a.counted = a.counted or b.counted
+            a.labels |= b.labels
             a.mixed = a.mixed or b.mixed
             for x, y in zip(a.parts, b.parts, strict=False):
                 x.unify(y)
@@ -69,6 +72,14 @@ class Sort:
         else:
             a.mixed = b.mixed = True
         return a
+
+    def list_parts(self) -> list[Sort]:
+        """This sort and all that occur in it."""
+        found = [self.representative]
+        for sort in found:  # grows during the iteration
+            inner = (part.representative for part in (*sort.parts, *sort.fields.values()))
+            found += [part for part in dict.fromkeys(inner) if part not in found]
+        return found
 
     def _holds(self, other: Sort, depth: int) -> bool:
         """Whether ``other`` occurs in this sort.  Unifying them would then give an infinite sort."""
@@ -109,6 +120,10 @@ class Sorts:
         """The sort of a constant or variable; for an operator, the sort of its values."""
         return self._symbols.setdefault(symbol, Sort()).representative
 
+    def find(self, term: Term) -> Sort:
+        """The sort of a term, which is analysed for that."""
+        return self._sort(term, {}).representative
+
     def analyse(self, terms: Iterable[Term]) -> None:
         """Infer sorts from the terms and from the definitions that they use."""
         for term in terms:
@@ -119,7 +134,9 @@ class Sorts:
         if isinstance(term, Num):
             return _integer()
         if isinstance(term, Str):
-            return Sort("string")
+            string = Sort("string")
+            string.labels = frozenset([term.value])
+            return string
         if isinstance(term, Bind):
             return self._bind(term, env)
         if isinstance(term, Let):

@@ -13,6 +13,7 @@ from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence
+from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Synthesised
@@ -166,10 +167,10 @@ def proved_line(name: str, attempt: ProofAttempt) -> str:
     outcome, checked = attempt.outcome, attempt.temporal.checked if attempt.temporal else None
     if isinstance(outcome, Synthesised):
         if checked is None:
-            return proved_sentence(name, outcome)
-        return proved_sentence(name, replace(outcome, checked=checked))
+            return proved_sentence(name, outcome, attempt.fixed_sizes)
+        return proved_sentence(name, replace(outcome, checked=checked), attempt.fixed_sizes)
     count = "" if checked is None else f" ({plural(len(checked.results), 'obligation')})"
-    return f"{name} is proved for constants of every size, by the strategies of verify prove{count}"
+    return f"{name} is proved {describe_sizes(attempt.fixed_sizes)}, by the strategies of verify prove{count}"
 
 
 def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> Iterator[str]:

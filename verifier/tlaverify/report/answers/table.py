@@ -14,6 +14,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Finding, Status
 from tlaverify.report.answers.toolbox import spell_out
+from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 
 _MAX_NAME_WIDTH: Final = 32
@@ -44,7 +45,9 @@ def success_line(report: InferReport) -> str:
     """The table in one line, for a report whose selected checks all hold."""
     selected = [a for a in report.answers if a.selected]
     proved = sum(a.status is Status.PROVED for a in selected)
-    text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved for every size"
+    fixed = dict.fromkeys(size for a in selected if a.attempt for size in a.attempt.fixed_sizes)
+    sizes = describe_sizes([*fixed], "every size")
+    text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved {sizes}"
     if explored := sum(a.is_settled_by_exploration for a in selected):
         text += f", {explored} settled by exploration"
     assumed = _assumptions(report)
@@ -142,7 +145,8 @@ def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) ->
     names = [show(f, ONE_LINE) for f in formulas]
     if numbers is not None:
         names = list(_ranges(sorted({numbers[f] for f in formulas})))
-    text = "proved for every size" + (f", assuming {', '.join(names)}" if formulas else "")
+    sizes = describe_sizes(answer.attempt.fixed_sizes, "every size")
+    text = f"proved {sizes}" + (f", assuming {', '.join(names)}" if formulas else "")
     if answer.proof is not None and answer.proof.gap:
         return f"{text}; {answer.proof.gap}"
     replaced = answer.finding.coverage.replaced

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterable, Iterator, MutableSet
+from collections.abc import Iterable, Iterator, MutableSet, Sequence
 from typing import Final
 
 from tlaverify.check.session.consistency import fact_label
@@ -13,7 +13,9 @@ from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.infer.premises.model_assumptions import list_instantiated_assumptions
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import (
@@ -132,7 +134,8 @@ def _proof_lines(
     yield from _assumption_lines(problem, found, width)
     steps, left = len(found.checked.results), found.checked.unproved
     if not left:
-        yield from textwrap.wrap(proved_sentence(name, found), width)
+        fixed = list_fixed_sizes(problem.system, (formula for _, formula in found.list_assumptions(problem)))
+        yield from textwrap.wrap(proved_sentence(name, found, fixed), width)
         return
     if found.checked.interrupted:
         yield f"interrupted: {len(left)} of {steps} obligations unfinished"
@@ -159,14 +162,14 @@ def _proof_lines(
         yield from textwrap.wrap(f"the first of these states: {found.apart.describe()}", width)
 
 
-def proved_sentence(name: str, found: Synthesised) -> str:
+def proved_sentence(name: str, found: Synthesised, fixed_sizes: Sequence[str]) -> str:
     """The verdict for a complete proof."""
     lemmas = found.list_lemmas(name)
     how = f"with {plural(len(lemmas), 'lemma')}" if lemmas else "without lemmas"
     obligations = plural(
         found.written.obligations if found.written else len(found.checked.results), "obligation"
     )
-    said = f"{name} is proved for constants of every size, {how} ({obligations})"
+    said = f"{name} is proved {describe_sizes(fixed_sizes)}, {how} ({obligations})"
     if not found.unmet:
         return said
     holds = "holds" if len(found.unmet) == 1 else "hold"

@@ -11,6 +11,7 @@ from pathlib import Path
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.report.answers.answer_text import violation_lines
+from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.graph.prover import UNREADABLE
 from tlaverify.search.inductive.lemmas import split_lemma
@@ -45,7 +46,8 @@ def summary(table: InductionTable) -> str:
     if untried:
         parts.append(f"{untried} {NOT_REACHED}")
     conclusion = {
-        Inductiveness.INDUCTIVE: "the invariant is inductive for constants of every size",
+        Inductiveness.INDUCTIVE: f"the invariant is inductive {describe_sizes(table.fixed_sizes)}",
+        Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
         Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
@@ -79,7 +81,8 @@ def notes(table: InductionTable) -> Iterator[str]:
     subject, outcome = table.subject, table.in_model
     if subject.model is not None:
         name = subject.model.name
-        if not subject.has_steps_of_model and not table.question.specification and subject.model.specified:
+        has_other_steps = not subject.has_steps_of_model and not subject.has_own_init
+        if has_other_steps and not table.question.specification and subject.model.specified:
             yield (
                 f"the steps that {name} names ({', '.join(subject.model.specified)}) are not used; "
                 f"to use them, give --config {name} and name a state predicate with --invariant"
@@ -113,6 +116,10 @@ def next_step(table: InductionTable) -> NextStep:
     conclusion = table.conclusion
     if conclusion is Inductiveness.INDUCTIVE:
         return NextStep("write the proof module", command(table, "--write"))
+    if conclusion is Inductiveness.STEP_ONLY:
+        return NextStep(
+            "name the real initial predicate in the configuration, or a specification with --spec"
+        )
     if conclusion is Inductiveness.VACUOUS:
         return NextStep("check that some state satisfies the initial predicate")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:

@@ -35,6 +35,7 @@ class ProofAttempt:
     partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
     temporal     for a temporal property, its reduction. The first two fields are then about its premises.
     proved_for   without a proof for every size: orders or values of constants, that give a proof.
+    fixed_sizes  the sizes to which the module or the user limits the proof, such as ``N = 2``.
     """
 
     problem: Problem | None = None
@@ -50,6 +51,7 @@ class ProofAttempt:
     partial: str | None = None
     temporal: PropertyOutcome | None = None
     proved_for: tuple[Term, ...] = ()
+    fixed_sizes: tuple[str, ...] = ()
 
     @property
     def proved(self) -> bool:

@@ -12,13 +12,14 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.certificate import Conjecture, certify_module
-from tlaverify.check.session.consistency import possibly_vacuous
+from tlaverify.check.session.consistency import ask_quickly, possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.language.semantics.load import own_folders
@@ -248,7 +249,10 @@ class InvariantSearch:
     def constants(self) -> ModelConstants:
         """The source of all assumptions from the TLC model."""
         checks = conjunction([check.formula for check in self.subject.checks if check.formula is not None])
-        return ModelConstants(self.get_system(), checks, self._make_first_problems)
+        return ModelConstants(self.get_system(), checks, self._make_first_problems, self._prove_quickly)
+
+    def _prove_quickly(self, obligation: Obligation) -> bool:
+        return ask_quickly([obligation], self.prover.options, self.prover.pool)[obligation.id].proved
 
     @cached_property
     def assumptions(self) -> tuple[Term, ...]:

@@ -47,6 +47,7 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
+from tlaverify.models.systems.sizes import list_fixed_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 from tlaverify.search.answers.opening import open_exploration
@@ -270,6 +271,8 @@ class _Session:
         # An early proof must not hide an error in the model.
         self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
+        if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
+            self._warn(self._search.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
         if may_pass and not only_named:
             self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
@@ -591,6 +594,7 @@ class _Session:
         if attempt.proved:
             note_progress()
             assumed = [formula for _, formula in attempt.assumptions]
+            attempt = replace(attempt, fixed_sizes=list_fixed_sizes(self._subject.system, assumed))
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )

@@ -71,6 +71,7 @@ class Subject:
     skipped   the other checks of the configuration, and the other open theorems, each with the reason.
     warnings  the warnings about the text of all these modules.
     theorem   the id of the open theorem that gives the check, if nothing else names a property.
+    has_own_init  whether the module's Init replaces an INIT of the model that only restates the invariant.
     """
 
     program: Program
@@ -80,6 +81,7 @@ class Subject:
     skipped: tuple[tuple[Check, str], ...] = ()
     warnings: tuple[Diagnostic, ...] = ()
     theorem: str = ""
+    has_own_init: bool = False
 
     @property
     def has_steps_of_model(self) -> bool:

@@ -28,6 +28,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.sizes import list_fixed_sizes
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
@@ -47,6 +48,7 @@ from tlaverify.search.inductive.in_model import check_in_model
 from tlaverify.search.inductive.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.search.inductive.premises import PremiseSearch
 from tlaverify.search.inductive.reachable import find_violations
+from tlaverify.search.inductive.start import starts_from_candidate, with_own_init
 from tlaverify.search.inductive.stored_plans import load_plans, save_plans
 from tlaverify.search.inductive.table import (
     NOT_REACHED,
@@ -178,6 +180,10 @@ class _Run:
         self._question, self._prover, self._options = question, prover, options
         self._subject = subject = read_subject(question, workspace, options.roots)
         self._invariants = _list_invariants(question, subject)
+        if not question.specification and starts_from_candidate(
+            subject.system, [f for _, f in self._invariants]
+        ):
+            self._subject = subject = with_own_init(subject)
         _require_new_module(options.proof_file, subject)
         split = enumerate(map(split_lemma, question.lemmas), 1)
         lemmas = [(name or f"Lemma{number}", formula) for number, (name, formula) in split]
@@ -252,7 +258,8 @@ class _Run:
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         if cache is not None:
             save_plans(cache.modules, file, self._problem, self._graph)
-        assumptions = self._problem.list_assumptions(self._list_unused_assumptions())
+        assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
+        warnings += () if proof else self._search.constants.offer_withheld()
         unsaid = () if proof or interrupted else guess_assumptions(self._problem)
         scope = self._builder.scope
         definitions = {name: row.definition for name, row in self._graph.rows.items()}
@@ -278,6 +285,8 @@ class _Run:
             interrupted=interrupted,
             asked=self._asked,
             in_model=in_model,
+            fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
+            step_only=starts_from_candidate(self._system, [self._candidate.formula]),
             left_out=tuple(_list_left_out(self._question, self._subject)),
         )
 

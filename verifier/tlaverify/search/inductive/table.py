@@ -111,6 +111,8 @@ class Inductiveness(Enum):
     INDUCTIVE = "inductive"
     VACUOUS = "vacuous"
     """The candidate is proved inductive, but the specification seems to have no initial state."""
+    STEP_ONLY = "step only"
+    """All cells are proved, but the initial predicate is the candidate itself."""
     MODEL_NOT_CHECKED = "model not checked"
     """The candidate is proved inductive, but the TLC model cannot be checked."""
     FALSE = "false"
@@ -135,6 +137,8 @@ class InductionTable:
     asked        the number of obligations that went to the solvers, and of searches for counterexamples.
     in_model     the result of exploring the TLC model.
     left_out     the properties and theorems that the question does not cover, each with the reason.
+    fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
+    step_only    whether the initial predicate only restates the candidate.
     """
 
     question: Question
@@ -156,6 +160,8 @@ class InductionTable:
     asked: int = 0
     in_model: ModelOutcome = ModelOutcome()
     left_out: tuple[tuple[str, str], ...] = ()
+    fixed_sizes: tuple[str, ...] = ()
+    step_only: bool = False
 
     @property
     def false_names(self) -> list[str]:
@@ -177,6 +183,8 @@ class InductionTable:
             return Inductiveness.INTERRUPTED
         if self.false_names or self.in_model.violated:
             return Inductiveness.FALSE
+        if self.proof is not None and self.step_only:
+            return Inductiveness.STEP_ONLY
         if self.proof is not None and self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED
         if self.proof is not None:

@@ -5,14 +5,17 @@ Every search gets its assumptions from here.  Each is true in the TLC model.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from itertools import pairwise, permutations
 from typing import Final
 
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Boolean, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
@@ -23,6 +26,8 @@ from tlaverify.search.infer.premises.model_assumptions import (
     holds_in_model,
     state_nonempty,
 )
+from tlaverify.search.infer.premises.restrictions import AssumptionFilter
+from tlaverify.search.infer.problem.additions import as_parsed
 from tlaverify.search.infer.problem.problem import Problem
 
 
@@ -32,7 +37,10 @@ class Strength(Enum):
     CHOICE = auto()
     """``Mode = "fast"`` or ``Node # {}``.  It bounds no size, so an answer may rest on it."""
     ORDER = auto()
-    """``Count <= Limit`` may be intended, or may hide a bug.  So a report only offers it."""
+    """``Count <= Limit`` may be intended, or may hide a bug.  So a report only offers it.
+
+    The same holds for all that ``restrictions`` withholds.
+    """
     VALUE = auto()
     """``Limit = 3``.  A proof that assumes this is not about every size."""
 
@@ -42,6 +50,7 @@ class ModelConstants:
 
     checks         the conjunction of the model's checks.
     make_problems  returns the problems of the invariants under some assumptions.
+    proves         makes a quick attempt to prove an obligation.
     """
 
     def __init__(
@@ -49,9 +58,13 @@ class ModelConstants:
         system: TransitionSystem,
         checks: Term,
         make_problems: Callable[[tuple[Term, ...]], Iterable[Problem]],
+        proves: Callable[[Obligation], bool],
     ) -> None:
         self._system, self._checks, self._make_problems = system, checks, make_problems
         self._values: Final = system.examples if isinstance(system, SystemWithExamples) else {}
+        self._filter: Final = (
+            AssumptionFilter(system, checks, proves) if isinstance(system, SystemWithExamples) else None
+        )
 
     def admit(self, formulas: Iterable[Term]) -> tuple[Term, ...]:
         """Those of the formulas that are true in the model, and that no ASSUME states."""
@@ -68,11 +81,11 @@ class ModelConstants:
         """
         if not isinstance(self._system, SystemWithExamples):
             return ()
-        from_values = tuple(generalise_constants(self._system, self._checks))
+        from_values = self._select(generalise_constants(self._system, self._checks))
         if with_switches:
             from_values += self.admit(self._fix_values(with_names=False))
         from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
-        return tuple(dict.fromkeys((*from_values, *self.admit(from_types))))
+        return tuple(dict.fromkeys((*from_values, *self._select(self.admit(from_types)))))
 
     def propose_finiteness(self) -> tuple[Term, ...]:
         """That the sets are finite, for a proof that counts although the specification does not."""
@@ -82,6 +95,8 @@ class ModelConstants:
         """What to assume beyond the types: the choices, and the order or the values of the numbers."""
         formulas = list(self._fix_values())
         numbers = self._select_sizes()
+        if strength is not Strength.CHOICE:
+            formulas += self.withheld
         if strength is Strength.ORDER:
             for lower, upper in pairwise(sorted(numbers, key=numbers.__getitem__)):
                 relation = "<" if numbers[lower] < numbers[upper] else "<="
@@ -94,14 +109,33 @@ class ModelConstants:
         """The mildest choices or orders that rule out these other values of the constants."""
         groups: list[Iterable[Term]]
         if strength is Strength.CHOICE:
-            groups = [self._fix_values(), map(state_nonempty, self._list_sets())]
+            groups = [self._fix_values(), self._select(self.admit(map(state_nonempty, self._list_sets())))]
         else:
-            groups = [self._compare_numbers("<="), self._compare_numbers("<")]
+            groups = [self.withheld, self._compare_numbers("<="), self._compare_numbers("<")]
         elsewhere = Interpretation({**self._values, **others}, definitions=self._system.definitions)
         for group in groups:
-            if excluding := self.admit(f for f in group if truth(f, elsewhere) is not True):
+            if excluding := self.admit(f for f in group if truth(as_parsed(f), elsewhere) is not True):
                 return excluding
         return ()
+
+    @property
+    def withheld(self) -> dict[Term, str]:
+        """What the model suggests but a proof may not assume, each with the reason."""
+        reasons = {} if self._filter is None else self._filter.withheld
+        return {as_parsed(formula): reason for formula, reason in reasons.items()}
+
+    def offer_withheld(self) -> tuple[Diagnostic, ...]:
+        """A note for each withheld assumption.  They are for a question that has not passed."""
+        notes = []
+        for formula, reason in self.withheld.items():
+            message = (
+                f"add ASSUME {show(formula, ONE_LINE)} if you intend it: it holds in the model, but {reason}"
+            )
+            notes.append(Diagnostic("not-assumed", message, severity="note"))
+        return tuple(notes)
+
+    def _select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
+        return () if self._filter is None else self._filter.select(formulas)
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
         assumed = reached(self._system.assumed, self._system.definitions)

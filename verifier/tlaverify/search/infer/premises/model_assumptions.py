@@ -24,6 +24,7 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    conjunction,
     is_builtin,
     ref,
 )
@@ -42,7 +43,7 @@ from tlaverify.search.infer.grammar.families import state_pairwise_intersection
 from tlaverify.search.infer.premises.constant_types import read_constant_type
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.premises.stated_types import has_stated_type
-from tlaverify.search.infer.problem.additions import STANDARD_HOMES
+from tlaverify.search.infer.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.infer.problem.fresh_names import pick_unused_name
 
@@ -119,9 +120,7 @@ def state_nonempty(set_: Term) -> Term:
 def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
     """Whether the formula is true for the constants' examples."""
     constants = {**system.examples, **system.atoms}
-    if is_builtin(formula, "\\notin"):
-        formula = builtin("~", builtin("\\in", *formula.args))
-    return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
+    return truth(as_parsed(formula), Interpretation(constants, definitions=system.definitions)) is True
 
 
 def _describe_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
@@ -215,7 +214,7 @@ def _describe_tables(
     r"""``\A x \in Keys : Owner(x) \in Node``, for a table ``Owner(k) == CASE k = "k1" -> ...``.
 
     It is not assumed to be injective, because that would bound the number of keys.  But if its OTHER arm
-    gives a dummy outside Node, the author allows no further key.  That bound is then stated openly.
+    gives a dummy outside Node, the formula allows no further key.  It then states that bound.
     """
     sets = {ref(c): v for c, v in examples.items() if isinstance(v, frozenset) and v}
     for symbol in used:
@@ -233,11 +232,12 @@ def _describe_tables(
             value = Apply(symbol, (ref(key.symbol),))
             facts = {values: forall([key], builtin("\\in", value, values)) for values in sets}
             ranges = [values for values, fact in facts.items() if holds_in_model(system, fact)]
-            yield from (facts[values] for values in ranges)
-            if other is None or not ranges:
-                continue
-            if all(holds_in_model(system, builtin("\\notin", other, values)) for values in ranges):
-                yield builtin("\\subseteq", keys, builtin("{}", *map(Str, sorted(written))))
+            for values in ranges:
+                if other is not None and holds_in_model(system, builtin("\\notin", other, values)):
+                    bound = builtin("\\subseteq", keys, builtin("{}", *map(Str, sorted(written))))
+                    yield conjunction([bound, facts[values]])
+                else:
+                    yield facts[values]
 
 
 def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
@@ -264,7 +264,7 @@ def _relate_constants(system: SystemWithExamples, examples: dict[Symbol, Value])
     for (s, some), (t, more) in combinations(sets, 2):
         if not some & more and find_element_sort(s) is find_element_sort(t):
             yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
-        elif some <= more:
+        if some <= more:
             yield builtin("\\subseteq", ref(s), ref(t))
-        elif more <= some:
+        if more <= some:
             yield builtin("\\subseteq", ref(t), ref(s))

@@ -88,7 +88,10 @@ def add_assumptions(
     for formula in formulas:
         name = pick_unused_name(f"Assumed{len(origins) + 1}", {*system.module.scope.names, *origins})
         origins[name] = origin
-        if is_builtin(formula, "\\notin"):  # the parser's form, in which the written proof will have it
-            formula = builtin("~", builtin("\\in", *formula.args))
-        facts.append(ContextFact(module_assumption(formula, name, system.place), usable=True))
+        facts.append(ContextFact(module_assumption(as_parsed(formula), name, system.place), usable=True))
     return replace(system, assumptions=tuple(facts)), replace(additions, assumed=origins)
+
+
+def as_parsed(formula: Term) -> Term:
+    r"""``~(e \in S)`` for ``e \notin S``: the parser's form, in which a written proof will have it."""
+    return builtin("~", builtin("\\in", *formula.args)) if is_builtin(formula, "\\notin") else formula
