@@ -1,4 +1,4 @@
-"""The proofs of the systems do not depend on a seed: Paxos in one line each, or all with ``--full-budget``."""
+"""The proofs of the systems hold with any seed: Paxos in one line each, or all with ``--full-budget``."""
 
 from __future__ import annotations
 
