@@ -14,6 +14,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.graph.cells import INIT, NEXT
+from tlaverify.search.graph.facts.operators import find_uses
 from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
@@ -249,13 +250,20 @@ class MinedLemmas:
     def _add_lemmas(self, target: Term, column: int) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
         selection, action = self.selection, None if column == NEXT else column - 1
-        if proved := selection.list_unused_proved(target):
-            selection.require(target, proved)
+        proved, system = selection.list_unused_proved(target), self._problem.system
+        # Lemmas about folds and counts slow down both splicing and the prover.  A target without any seldom
+        # needs them, so they come after the search for a new lemma.
+        likely = proved if find_uses(target, system) else [x for x in proved if not find_uses(x, system)]
+        if likely:
+            selection.require(target, likely)
             return True
         before = selection.lemmas
         selection.banned.difference_update(self._postponed)
         self._postponed = set()
         if selection.lemmas != before or selection.strengthen(target, action):
+            return True
+        if proved:
+            selection.require(target, proved)
             return True
         if action is None:
             return False
