@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Iterator
-from typing import Final
+from collections.abc import Callable, Iterator
+from dataclasses import fields
+from typing import Any, Final
 
 from tlaverify.language.syntax import ast
 
@@ -43,3 +44,14 @@ def children(node: ast.Node) -> Iterator[ast.Node]:
             todo.extend(reversed(part))
         elif isinstance(part, ast.Node):
             yield part
+
+
+def move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
+    """A copy of a syntax tree with other positions."""
+    if isinstance(part, ast.Span):
+        return move(part)
+    if isinstance(part, tuple):
+        return tuple(move_spans(item, move) for item in part)
+    if isinstance(part, ast.Node):
+        return type(part)(**{f.name: move_spans(getattr(part, f.name), move) for f in fields(part)})
+    return part

@@ -18,6 +18,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.readings import is_project_copy, name_in_tlc, original_name
 from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.model import TlcModel, symbols_under
@@ -67,6 +68,7 @@ def question_warnings(
             yield Diagnostic("weak-check", message, severity="warning", hints=(hint,))
     if model is not None:
         yield from replaced_in_instances(model)
+        yield from _unchecked_termination(model)
         yield from _old_copies(model)
         yield from _hidden_formulas(model)
         yield from _community_modules(model)
@@ -144,6 +146,19 @@ def varying_constants(instance: Instance) -> Iterator[Symbol]:
             used = symbols_under([definition.body], instance.definitions)
             if any(s.kind is Kind.VARIABLE or original_name(s) == ("TLC", "TLCGet") for s in used):
                 yield symbol
+
+
+def _unchecked_termination(model: TlcModel) -> Iterator[Diagnostic]:
+    if model.record.selected or "Termination" in model.configuration.named("properties"):
+        return
+    for module in model.program.modules.values():
+        is_own = module is model.module or module.name in model.module.all_extends
+        located = algorithm_of(module.node, module.source) if is_own else None
+        if located is not None and located.options.termination:
+            message = f"{model.name} does not check Termination, despite the option -termination"
+            hint = "add PROPERTY Termination" if "Termination" in module.exports else "a process never ends"
+            where = (Annotation(module.source.place(located.options.span)),)
+            yield Diagnostic("weak-check", message, where, "warning", hints=(hint,))
 
 
 def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:

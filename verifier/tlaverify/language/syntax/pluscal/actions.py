@@ -28,11 +28,14 @@ class ActionWriter:
 
     variables  all variables, in the order of ``vars``.
     local      those with one value for each process.
+    control    ``pc`` and ``stack``, if the translation adds them.
     process    the text of the process's identifier; empty if the algorithm has no processes.
     """
 
-    def __init__(self, variables: Sequence[str], local: Collection[str], process: str) -> None:
-        self._variables, self._local = variables, local
+    def __init__(
+        self, variables: Sequence[str], local: Collection[str], control: Collection[str], process: str
+    ) -> None:
+        self._variables, self._local, self._control = variables, local, control
         self._index = f"[{process}]" if process else ""
 
     def action(self, step: AtomicStep) -> TextBox:
@@ -45,7 +48,7 @@ class ActionWriter:
     def value(self, written: Expression, changed: Collection[str] = ()) -> Expression:
         """Prime the variables that the step has changed, and select the process's part of local ones."""
         # The user's own mentions of pc and stack mean the whole functions.
-        added = {token.text for token in written.named(("pc", "stack")) if not token.origin.line}
+        added = {token.text for token in written.named(self._control) if not token.origin.line}
         given = {}
         for name in set(written.words):
             prime = "'" if name in changed else ""
@@ -107,7 +110,7 @@ class ActionWriter:
         return _conjunction([self._update(name, updates[name]) for name in sorted(updates)])
 
     def _update(self, name: str, updates: Sequence[tuple[Expression, Expression]]) -> TextBox:
-        index = self._index if name in self._local or name in ("pc", "stack") else ""
+        index = self._index if name in self._local or name in self._control else ""
         path, value = updates[0]
         if not index and not path.lines:
             return beside(f"{name}' = ", operand(value))

@@ -21,6 +21,10 @@ _END: Final = re.compile(r"^[^\w\n]*END +TRANSLATION", re.MULTILINE)
 _MARKER: Final = re.compile(r"(BEGIN|END) +TRANSLATION")
 _TRANSLATED: Final = re.compile(r"^vars *(?:==|≜).*^Init *(?:==|≜)", re.MULTILINE | re.DOTALL)
 _OPTIONS: Final = re.compile(r"\bPlusCal\s+options\s*\(([^)]*)\)")
+_FAIRNESS: Final = ("wf", "sf", "wfNext", "nof")
+_SWITCHES: Final = (*_FAIRNESS, "termination", "label", "noDoneDisjunct", "nocfg")
+_VALUES: Final = {"labelRoot": r"\w+", "version": r"1\.\d+", "lineWidth": r"\d+"}
+OPTIONS: Final = (*_SWITCHES, *_VALUES)
 _OUTSIDE: Final = re.compile(r'"(?:\\.|[^"\\\n])*"|\\\*[^\n]*|\(\*')
 _INSIDE: Final = re.compile(r"\(\*|\*\)")
 
@@ -34,6 +38,8 @@ class PlusCalOptions:
     add_labels  whether missing labels are added; ``root`` is their prefix.
     keep_pc     whether there is a ``pc`` even if no process needs it, as before version 1.5.
     keep_end    the same for ``Terminating`` and ``Termination``.
+    termination  whether ``Termination`` is to be checked; ``keep_cfg`` forbids adding it to the configuration.
+    mistake     why the options cannot be used; ``span`` is where they stand.
     """
 
     fair: bool = False
@@ -43,6 +49,10 @@ class PlusCalOptions:
     stutters_when_done: bool = True
     keep_pc: bool = False
     keep_end: bool = False
+    termination: bool = False
+    keep_cfg: bool = False
+    mistake: str = ""
+    span: Span = ast.NOWHERE
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +63,7 @@ class Located:
     span         the word ``--algorithm``.
     begin, end   the lines with BEGIN TRANSLATION and END TRANSLATION; 0 if there is none.
     comment_end  the line and the offset in it at which the comment around the algorithm ends.
+    others       the word ``--algorithm`` of each further algorithm, which is not translated.
     """
 
     text: str
@@ -61,6 +72,7 @@ class Located:
     begin: int
     end: int
     comment_end: tuple[int, int]
+    others: tuple[Span, ...]
 
 
 def locate(text: str, lines: Span | None = None) -> Located | None:
@@ -80,19 +92,24 @@ def locate(text: str, lines: Span | None = None) -> Located | None:
     begin, end = _markers(text)
     if not certain and not begin:
         return None
-
-    def position(offset: int) -> tuple[int, int]:
-        return text.count("\n", 0, offset) + 1, offset - text.rfind("\n", 0, offset) - 1
-
-    (line, column), (end_line, end_column) = map(position, word.span())
     return Located(
         re.sub(r"\S", " ", text[: word.end()]) + text[word.end() :],
-        Span(line, column + 1, end_line, end_column + 1),
+        _span(word),
         _read_options(whole, fair=bool(word[1])),
-        begin=position(begin.end())[0] if begin else 0,
-        end=position(end.end())[0] if end else 0,
-        comment_end=position(_comment_end(text, word.start())),
+        begin=_span(begin).end_line if begin else 0,
+        end=_span(end).end_line if end else 0,
+        comment_end=_position(text, _comment_end(text, word.start())),
+        others=tuple(map(_span, certain[1:])),
     )
+
+
+def _position(text: str, offset: int) -> tuple[int, int]:
+    return text.count("\n", 0, offset) + 1, offset - text.rfind("\n", 0, offset) - 1
+
+
+def _span(match: re.Match[str]) -> Span:
+    (line, column), (end_line, end_column) = (_position(match.string, at) for at in match.span())
+    return Span(line, column + 1, end_line, end_column + 1)
 
 
 def _markers(text: str) -> tuple[re.Match[str] | None, re.Match[str] | None]:
@@ -124,20 +141,39 @@ def _comment_end(text: str, offset: int) -> int:
 
 
 def _read_options(text: str, fair: bool) -> PlusCalOptions:
-    match = _OPTIONS.search(text)
-    words = [word.lstrip("-") for word in re.split(r"[\s,]+", match[1])] if match else []
+    matches = list(_OPTIONS.finditer(text))
+    lists = [[word.lstrip("-") for word in re.findall(r"[^\s,]+", match[1])] for match in matches]
+    words = lists[0] if lists else []
+    mistake = _find_mistake(words)
+    if any(set(other) - set(words) for other in lists):
+        mistake = "the file has another list of options, which would be ignored"
     values = dict(pairwise(words))
     default = "wf" if "termination" in words else ""
     is_old = re.fullmatch(r"1\.[0-4]", values.get("version", "")) is not None
     return PlusCalOptions(
         fair,
-        fairness=next((word for word in words if word in ("wf", "sf", "wfNext", "nof")), default),
+        fairness=next((word for word in words if word in _FAIRNESS), default),
         add_labels="label" in words,
         root=values.get("labelRoot", "Lbl_"),
         stutters_when_done="noDoneDisjunct" not in words,
         keep_pc=is_old,
         keep_end=is_old,
+        termination="termination" in words,
+        keep_cfg="nocfg" in words,
+        mistake=mistake,
+        span=_span(matches[0]) if matches else ast.NOWHERE,
     )
+
+
+def _find_mistake(words: list[str]) -> str:
+    rest = iter(words)
+    for word in rest:
+        if word not in OPTIONS:
+            return f"there is no option {word}"
+        if word in _VALUES and (words.count(word) > 1 or not re.fullmatch(_VALUES[word], next(rest, ""))):
+            return f"the option {word} needs one valid value"
+    fairness = [word for word in words if word in _FAIRNESS]
+    return f"the options {' and '.join(fairness)} exclude each other" if len(fairness) > 1 else ""
 
 
 def algorithm_of(node: ast.Module, source: Source) -> Located | None:

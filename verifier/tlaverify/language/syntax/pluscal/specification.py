@@ -31,6 +31,7 @@ class SpecificationWriter:
             self._global.insert(0, "pc")
         if algorithm.procedures:
             self._global.append("stack")
+        self._control = set(self._global) - {d.name for d in algorithm.variables}
         declared = [(unit, d.name) for unit in algorithm.units for d in (*unit.parameters, *unit.variables)]
         self._variables = [*self._global, *(name for _, name in declared)]
         self._local = {name for unit, name in declared if self._argument(unit)}
@@ -54,7 +55,7 @@ class SpecificationWriter:
         return _one_line(_identity(unit)) if unit and unit.identity else ""
 
     def _writer(self, process: str) -> ActionWriter:
-        return ActionWriter(self._variables, self._local, process)
+        return ActionWriter(self._variables, self._local, self._control, process)
 
     def _declarations(self) -> Iterator[Part]:
         algorithm = self._algorithm
@@ -106,8 +107,13 @@ class SpecificationWriter:
         if unit is None or not self._argument(unit):
             return beside(head, operand(declaration.value))
         members: Part = _identity(unit) if unit.is_set else "ProcSet"
+        value = self._writer("self").value(declaration.value)
+        if declaration in unit.own_choices:
+            choice, each = f"{declaration.name}_choice", f"self \\in {_one_line(members)}"
+            functions = beside(f"{choice} \\in [", members, " -> UNION {(", value, f") : {each}}}] :")
+            condition = beside(f"\\A {each} : {choice}[self] \\in (", value, ")")
+            return beside(head + "{", above(functions, condition), "}")
         if declaration.sign == "=":
-            value = self._writer("self").value(declaration.value)
             return beside(f"{head}[self \\in ", members, " |-> ", value, "]")
         values = self._writer(f"CHOOSE self \\in {_one_line(members)} : TRUE").value(declaration.value)
         return beside(f"{head}[", members, " -> ", values, "]")

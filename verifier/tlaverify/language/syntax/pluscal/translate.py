@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass, fields, replace
-from typing import Any, Final
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.language.syntax import ast
@@ -12,14 +12,15 @@ from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.pluscal.boxes import TextBox, above
 from tlaverify.language.syntax.pluscal.control import may_end, needs_pc, reentrant_tail_calls
 from tlaverify.language.syntax.pluscal.labels import add_labels
-from tlaverify.language.syntax.pluscal.locate import Located
+from tlaverify.language.syntax.pluscal.locate import OPTIONS, Located
 from tlaverify.language.syntax.pluscal.macros import expand_macros
 from tlaverify.language.syntax.pluscal.names import rename
 from tlaverify.language.syntax.pluscal.parse import NotPlusCal, parse
 from tlaverify.language.syntax.pluscal.specification import SpecificationWriter
-from tlaverify.language.syntax.pluscal.tree import Algorithm, statements_in
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Unit, statements_in
 from tlaverify.language.syntax.pluscal.validate import validate
 from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.walk import move_spans
 
 _LABEL_HINTS: Final = (
     "a step begins at the start, at a loop, at a second assignment to a variable, and after a jump or a call",
@@ -28,6 +29,9 @@ _LABEL_HINTS: Final = (
 _DROPS_PC: Final = "pcal.trans leaves out the variable pc, although this reads it"
 _KEEPS_LABEL: Final = "pcal.trans renames the label after this call, but still jumps to its old name"
 _LOSES_PARAMETERS: Final = "pcal.trans does not restore the caller's parameters at this call before a return"
+_LOSES_STACK: Final = "pcal.trans takes this variable for its own stack, and assigns to stack[self]"
+_SHARES_SET: Final = "pcal.trans lets all processes choose from the set of one of them"
+_FOLLOWED: Final = "our translation follows the algorithm; TLC may differ on that of pcal.trans"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +40,7 @@ class Translation:
 
     text        the lines between BEGIN TRANSLATION and END TRANSLATION.
     units       the parsed text, with spans in the algorithm.
-    departures  a warning for each place that the official translator gets wrong.
+    departures  a warning for each place that the official translator gets wrong, or that may surprise.
     renamed     a sentence for each name that had to change.
     """
 
@@ -58,13 +62,23 @@ def translate(source: Source, located: Located) -> Translation:
 
 
 def _translate(source: Source, located: Located) -> Translation:
-    algorithm, options = _read(located), located.options
+    options = located.options
+    if options.mistake:
+        raise NotPlusCal(options.mistake, options.span, f"give one list, out of: {', '.join(OPTIONS)}")
+    algorithm = parse(located.text)
+    surprises = expand_macros(algorithm)
+    _complete_labels(algorithm, located)
+    surprises += _foreign_variables(algorithm)
+    second = f"this module has two algorithms, and only the one in line {located.span.line} is checked"
+    surprises += ((span, second) for span in located.others)
     returns = {s: s.names[1] for s in statements_in(*algorithm.bodies) if s.kind == "callGoto"}
     renamed = tuple(
         f"{old} of {unit or algorithm.name} is called {new}" for unit, old, new in rename(algorithm)
     )
     defects = [(s.origin, _KEEPS_LABEL) for s, label in returns.items() if s.names[1] != label]
     defects += ((s.origin, _LOSES_PARAMETERS) for s in reentrant_tail_calls(algorithm))
+    defects += ((span, _LOSES_STACK) for span in _assignments_to_stack(algorithm))
+    defects += ((d.origin, _SHARES_SET) for unit in algorithm.processes for d in unit.own_choices)
     with_pc = options.keep_pc or needs_pc(algorithm)
     if not with_pc and (mention := _mention_of_pc(algorithm)):
         with_pc = True
@@ -73,28 +87,45 @@ def _translate(source: Source, located: Located) -> Translation:
     body = SpecificationWriter(algorithm, options, with_pc=with_pc, ends=ends).write()
     box = above(*(f"\\* {sentence}" for sentence in renamed), body)
     departures = tuple(
-        Diagnostic(
-            "pluscal",
-            message,
-            (Annotation(source.place(span)),),
-            "warning",
-            notes=("our translation follows the algorithm; TLC may differ on that of pcal.trans",),
-        )
-        for span, message in defects
+        Diagnostic("pluscal", message, (Annotation(source.place(span)),), "warning", notes=notes)
+        for found, notes in ((defects, (_FOLLOWED,)), (surprises, ()))
+        for span, message in dict.fromkeys(found)
     )
     module = above("---- MODULE Translation ----", box, "====").at(located.span)
     return Translation(box.text + "\n", _parse_units(module, source), departures, renamed)
 
 
-def _read(located: Located) -> Algorithm:
-    algorithm = parse(located.text)
-    expand_macros(algorithm)
+def _complete_labels(algorithm: Algorithm, located: Located) -> None:
     is_sequential = not algorithm.processes and not any(s.label for s in statements_in(*algorithm.bodies))
     added = add_labels(algorithm, located.options.root)
     validate(algorithm)
     if added and not (is_sequential or located.options.add_labels):
         raise NotPlusCal("this statement needs a label", added[0].label_origin, *_LABEL_HINTS)
-    return algorithm
+
+
+def _assignments_to_stack(algorithm: Algorithm) -> Iterator[ast.Span]:
+    """Where a process assigns to the user's own variable ``stack``, which has no entry for each process."""
+    for unit in () if algorithm.procedures else algorithm.processes:
+        if not (unit.is_set and "stack" in unit.declared):
+            assignments = (s for s in statements_in(unit.body) if s.kind == "assignment")
+            yield from (s.origin for s in assignments if "stack" in s.names)
+
+
+def _foreign_variables(algorithm: Algorithm) -> Iterator[tuple[ast.Span, str]]:
+    """Warn where a unit uses a process's variable, and the translation selects the wrong one."""
+    owners: dict[str, list[Unit]] = {}
+    for process in algorithm.processes:
+        for name in process.declared:
+            owners.setdefault(name, []).append(process)
+    for unit in algorithm.units:
+        foreign = owners.keys() - unit.declared
+        for statement in statements_in(unit.body):
+            for name in sorted(statement.mentioned(foreign)):
+                *others, last = owners[name]
+                if others:
+                    yield statement.origin, f"several processes declare {name}; this is that of {last.name}"
+                elif last.is_set and unit.identity is not None:
+                    yield statement.origin, f"{name} belongs to {last.name}, and has no entry for {unit.name}"
 
 
 def _mention_of_pc(algorithm: Algorithm) -> ast.Span | None:
@@ -115,14 +146,4 @@ def _parse_units(module: TextBox, source: Source) -> tuple[ast.Unit, ...]:
     except DiagnosticError as error:
         moved = [replace(d, annotations=tuple(map(move, d.annotations))) for d in error.diagnostics]
         raise DiagnosticError(moved) from None
-    return tuple(_move_spans(unit, module.origin_of) for unit in parsed.units)
-
-
-def _move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
-    if isinstance(part, ast.Span):
-        return move(part)
-    if isinstance(part, tuple):
-        return tuple(_move_spans(item, move) for item in part)
-    if isinstance(part, ast.Node):
-        return type(part)(**{f.name: _move_spans(getattr(part, f.name), move) for f in fields(part)})
-    return part
+    return tuple(move_spans(unit, module.origin_of) for unit in parsed.units)

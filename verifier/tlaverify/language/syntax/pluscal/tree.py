@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -32,6 +32,11 @@ class Statement:
     origin: Span = NOWHERE
     label_origin: Span = NOWHERE
     called_at: Span = NOWHERE
+
+    def mentioned(self, names: Collection[str]) -> set[str]:
+        """Those of the names that the statement reads or assigns, without its nested statements."""
+        assigned = {name for name in self.names if name in names and self.kind == "assignment"}
+        return assigned | {token.text for value in self.values for token in value.named(names)}
 
 
 Block = list[Statement]
@@ -72,6 +77,22 @@ class Unit:
     def is_set(self) -> bool:
         """Whether it is a set of processes."""
         return self.identity is not None and self.identity[0] != "="
+
+    @property
+    def declared(self) -> list[str]:
+        return [d.name for d in (*self.parameters, *self.variables)]
+
+    @property
+    def own_choices(self) -> list[Declaration]:
+        """The declarations ``x \\in S`` in which S reads a variable that may differ between the processes."""
+        varying: list[str] = []
+        found = []
+        for declaration in self.variables if self.is_set else ():
+            if declaration.sign != "=" and declaration.value.named(varying):
+                found.append(declaration)
+            if declaration.sign != "=" or declaration.value.named(["self", *varying]):
+                varying.append(declaration.name)
+        return found
 
 
 @dataclass(slots=True, eq=False)

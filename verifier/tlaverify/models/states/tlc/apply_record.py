@@ -11,6 +11,7 @@ from tlaverify.language.semantics.name_errors import ambiguous_name
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Ambiguous, Defined
+from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
 from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
 
@@ -23,6 +24,7 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
     """The configuration of the model.  Raises DiagnosticError for a name that the module lacks."""
     for entry in record.constants:
         configuration = _set_constant(configuration, entry, module)
+    configuration = _with_termination(configuration, record, module)
     sections = dict(configuration.others)
     if record.deadlock is not None:
         sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
@@ -40,6 +42,18 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
             raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
     environment = dict(record.environment)
     return replace(configuration, others=sections, environment=environment, data_folders=record.data)
+
+
+def _with_termination(configuration: Configuration, record: ModelRecord, module: ModuleInfo) -> Configuration:
+    """For the option ``-termination``, ``pcal.trans`` adds a property to the module's own configuration."""
+    located = algorithm_of(module.node, module.source)
+    if located is None or not located.options.termination or located.options.keep_cfg:
+        return configuration
+    is_own = record.config is not None and record.config.stem == module.name
+    if not is_own or configuration.named("specification") != ("Spec",) or "Termination" not in module.exports:
+        return configuration  # ``question_warnings`` says that it is not checked
+    properties = tuple(dict.fromkeys((*configuration.named("properties"), "Termination")))
+    return replace(configuration, others={**configuration.others, "properties": properties})
 
 
 def _set_constant(old: Configuration, entry: str, module: ModuleInfo) -> Configuration:
