@@ -293,7 +293,8 @@ class ConfiguredModel:
             exploration.reach(max_states or MAX_STATES)
             return self._outcomes({})
         record = self.model.record
-        ends_early = len(record.selected) == 1 if record.expect_violation else fail_fast
+        is_only_check = len(record.selected) == 1 and not record.deadlock
+        ends_early = is_only_check if record.expect_violation else fail_fast
         exploration.finish(
             max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=ends_early
         )

@@ -17,7 +17,7 @@ from tlaverify.models.modelcheck.resources import Cluster, Resources
 from tlaverify.models.states.tlc.apply_record import apply_record
 from tlaverify.models.states.tlc.configuration import Configuration
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
-from tlaverify.models.states.tlc.project import record_of
+from tlaverify.models.states.tlc.project import record_of, settings_above
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 
@@ -32,7 +32,12 @@ def find_record(file: Path, named: Path | None = None, overrides: ModelRecord = 
     config = named or next(configurations_of(file), None if overrides == NO_OVERRIDES else file)
     if config is None:
         return NO_OVERRIDES
-    return replace(record_of(config), module=module_of(config, file)).overridden_by(overrides)
+    for settings in settings_above(config):
+        settings.require_files()
+    record = replace(record_of(config), module=module_of(config, file))
+    if overrides.selected and record.deadlock:  # the flags name all the checks to make
+        record = replace(record, deadlock=None)
+    return record.overridden_by(overrides)
 
 
 def find_model(

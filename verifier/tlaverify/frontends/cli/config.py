@@ -192,6 +192,10 @@ def _inside(file: Path, key: str, value: object) -> list[str]:
                 f"name it on the command line, or put the configuration above it (it is in {base})",
                 code="configuration",
             )
+        if key != "paths" and "*" in text and not path.exists():
+            raise UsageProblem(
+                f"{file.name}: {key}: {text} is a pattern", "give a path", code="configuration"
+            )
         out.append(str(path))
     return out
 

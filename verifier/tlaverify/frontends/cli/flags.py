@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import inspect
 import os
+import re
 import typing
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
@@ -26,7 +27,7 @@ class Flags:
     """The flags of all commands that read modules; None for a flag that was not given."""
 
     UNLISTED: ClassVar[tuple[str, ...]] = ()
-    """The inherited flags that do not work in the command, and that its help therefore leaves out."""
+    """The inherited flags that do not work in the command.  It refuses them, and its help omits them."""
 
     keywords: Annotated[
         str | None,
@@ -168,6 +169,12 @@ class ModelFlags:
         variables = [entry.partition("=") for entry in self.env or ()]
         if not all(name and sign for name, sign, _ in variables):
             raise UsageProblem("--env takes NAME=VALUE")
+        for flag, entries in (("--set", self.constants), ("--env", self.env)):
+            names = [re.split("=|<-", entry)[0].strip() for entry in dict.fromkeys(entries or ())]
+            if twice := next((name for name in names if names.count(name) > 1), None):
+                raise UsageProblem(f"{flag} gives {twice} two values", "run the command once for each")
+        if self.expect_violation == "":
+            raise UsageProblem("--expect-violation takes the name of a check")
         return ModelRecord(
             self.config,
             deadlock=False if self.no_deadlock else None,
@@ -251,6 +258,14 @@ class RunFlags(ModelFlags, ConfirmFlags):
             raise UsageProblem("--reach replaces the checks of the model, so none can be selected")
         if (self.simulate or self.reach) and (self.only == "proofs" or self.keywords):
             raise UsageProblem("--simulate and --reach are about models, not proofs")
+        if "" in (self.properties or ()):
+            raise UsageProblem("--property takes the name of a check")
+        if self.only == "proofs" and self.max_states is not None:
+            raise UsageProblem("--max-states is about models, not proofs")
+        if (self.simulate or self.reach or self.only == "models") and (self.confirm or self.confirm_tlapm):
+            raise UsageProblem("--confirm is about proofs, and this command checks only models")
+        if self.graph is not None and self.graph == self.itf:
+            raise UsageProblem("--graph and --itf name the same file")
         for file in filter(None, (self.graph, self.itf)):
             if file.suffix in (".tla", ".cfg"):
                 raise UsageProblem(f"{file} would be overwritten", "name a .dot file or a .json file")
@@ -276,11 +291,25 @@ class RunFlags(ModelFlags, ConfirmFlags):
 def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequence[str], flags: Flags) -> int:
     """Run a command whose flags have been parsed.  Raises UsageProblem."""
     asked_for(selectors)
+    _refuse_idle_flags(flags)
     limit = flags.time_limit if isinstance(flags, ProofFlags) else None
     if limit is not None and not limit > 0:
         raise UsageProblem(f"--time-limit: must be positive, not {limit:g}")
     listen(limit)
     return command(tuple(selectors), flags)
+
+
+def _refuse_idle_flags(flags: Flags) -> None:
+    for name in flags.UNLISTED:
+        if getattr(flags, name) not in (None, False):
+            flag = "-k" if name == "keywords" else f"--{name.replace('_', '-')}"
+            raise UsageProblem(f"{flag} has no effect in this command", "see --help for its flags")
+    if isinstance(flags, ProofFlags) and flags.recheck and flags.settings()["cache"] is False:
+        raise UsageProblem("--recheck tests the cache, which this run does not use", "leave it out")
+    for flag, folders in (("-I", flags.roots), ("--data", getattr(flags, "data", None))):
+        for folder in folders or ():
+            if not folder.is_dir():
+                raise UsageProblem(f"{flag} {folder}: there is no such folder")
 
 
 def with_flags(

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from copy import copy
 from typing import Any, Final
 
 from typer.core import TyperCommand, TyperGroup
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.modes import current_spelling, modes_of
 
 COMMANDS: Final = {
@@ -55,6 +57,19 @@ class GroupedCommands(TyperGroup):
 
 
 class GroupedOptions(TyperCommand):
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Refuse two values for a flag that takes one.  Typer would silently drop the first."""
+        collecting: Any = copy(self)
+        collecting.params = [*map(copy, self.params)]
+        single = [p for p in collecting.params if p.param_type_name == "option" and not p.multiple]
+        for option in single:
+            option.multiple = True
+        given = collecting.make_parser(ctx).parse_args([*args])[0]
+        for option in single:
+            if len(set(given.get(option.name) or ())) > 1 and not ctx.resilient_parsing:
+                raise UsageProblem(f"{option.opts[0]} is given twice, with different values", "give only one")
+        return super().parse_args(ctx, args)
+
     def format_usage(self, ctx: Any, formatter: Any) -> None:
         formatter.write_usage(current_spelling(ctx.command_path), " ".join(self.collect_usage_pieces(ctx)))
 

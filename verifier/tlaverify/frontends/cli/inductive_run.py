@@ -36,8 +36,6 @@ _REPORTS: Final = (".html", ".json")
 
 def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     """Answer the question of the command line. Raises UsageProblem."""
-    if flags.expect_violation:
-        raise UsageProblem("--expect-violation is about reachable states", "use it with verify check")
     settings = read_settings(flags.settings())
     file, target = _checked_files(selectors, flags, settings)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
@@ -86,8 +84,6 @@ def _checked_files(
     file, target = Path(selectors[0]), flags.write
     if not file.is_file():
         raise UsageProblem(f"{file}: no such file")
-    if flags.keywords is not None:
-        raise UsageProblem("-k selects steps of proofs", "select an invariant with --invariant NAME")
     if flags.max_states is not None and flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
     if settings.output_format not in ("text", "json"):

@@ -21,8 +21,6 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
 
     if not selectors:
         raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")
-    if flags.keywords is not None:
-        raise UsageProblem("-k selects steps of proofs", "select a property with --property NAME")
     if flags.max_states is not None and flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
     if flags.write is not None and not flags.write.is_dir() and not is_generated_file(flags.write):

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, refuse_keywords
+from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, require_format
 from tlaverify.frontends.cli.signals import final_exit
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ def print_comparison(
     from tlaverify.report.tree import summary_line
 
     settings = gate_settings(flags)
-    refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
+    require_format(("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     console.limit_remarks(MAX_REMARKS if brief else None)
     observer = BriefGateObserver(console, postpone=not console.machine)

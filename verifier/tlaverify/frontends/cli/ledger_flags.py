@@ -73,15 +73,10 @@ class UpdateFlags(LedgerFlags):
     ] = False
 
 
-def refuse_keywords(flags: LedgerFlags, formats: Sequence[str], chosen: str) -> None:
-    """Raise UsageProblem for flags and formats that the ledger commands do not support."""
+def require_format(formats: Sequence[str], chosen: str) -> None:
+    """Raise UsageProblem for formats that the ledger commands do not support."""
     from tlaverify.frontends.cli.config import UsageProblem
 
-    if flags.keywords is not None:
-        raise UsageProblem(
-            "-k: a ledger covers whole modules",
-            "name files or folders, or leave them out to select everything",
-        )
     if chosen not in formats:
         raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.flags import with_flags
-from tlaverify.frontends.cli.ledger_flags import PATHS, UpdateFlags, gate_settings, refuse_keywords
+from tlaverify.frontends.cli.ledger_flags import PATHS, UpdateFlags, gate_settings, require_format
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.run import GateRun
@@ -44,7 +44,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.frontends.cli.reply import reply
 
     settings = gate_settings(flags)
-    refuse_keywords(flags, ("text", "json"), settings.output_format)
+    require_format(("text", "json"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     console.limit_remarks()
     observer = FullGateObserver(settings, console)

@@ -82,6 +82,8 @@ def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F]
             found = read(value)
         except ValueError:
             return None
+        if not several and given.get(field.name, found) != found:
+            return None
         given[field.name] = [*given.get(field.name, ()), found] if several else found
     rest = {f.name: f.default for f in fields(kind) if f.default is not MISSING}
     return tuple(selectors), kind(**rest | given)

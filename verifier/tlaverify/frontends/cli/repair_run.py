@@ -45,8 +45,8 @@ _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     """Repair the selected modules and those that extend them.  Raises UsageProblem."""
     settings = read_settings(flags.settings())
-    if flags.keywords is not None or settings.output_format not in ("text", "json"):
-        raise UsageProblem("verify repair takes whole modules, and prints only text or json")
+    if settings.output_format not in ("text", "json"):
+        raise UsageProblem("verify repair prints only text or json")
     if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: expected two names", "--rename OLD=NEW")
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)

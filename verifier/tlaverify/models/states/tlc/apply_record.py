@@ -14,6 +14,7 @@ from tlaverify.language.semantics.scope import Ambiguous, Defined
 from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
 from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
+from tlaverify.models.states.tlc.set_constant import set_constant
 
 _CHECKS: Final = ("invariants", "properties", "possible", "postconditions")
 _BEHAVIOURS: Final = ("specification", "init", "next")
@@ -23,13 +24,20 @@ _LIMITS: Final = ("constraints", "action_constraints", "symmetry", "view", "alia
 def apply_record(configuration: Configuration, record: ModelRecord, module: ModuleInfo) -> Configuration:
     """The configuration of the model.  Raises DiagnosticError for a name that the module lacks."""
     for entry in record.constants:
-        configuration = _set_constant(configuration, entry, module)
+        new = read_constant(entry)
+        (name,) = new.lines
+        if name not in configuration.lines or "!" not in name:
+            _require_name(name.rpartition("!")[2], module, f"cannot set {name}")
+        configuration = set_constant(configuration, new, module)
     configuration = _with_termination(configuration, record, module)
     sections = dict(configuration.others)
-    if record.deadlock is not None:
-        sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
     if record.selected:
         sections |= _select_checks(configuration, record.selected, module)
+        if record.deadlock is False and sections["check_deadlock"] == ("TRUE",):
+            message = f"the check for deadlock in {record.config} is both selected and switched off"
+            raise DiagnosticError([Diagnostic("usage", message, hints=("remove one of the two requests",))])
+    if record.deadlock is not None:
+        sections["check_deadlock"] = ("TRUE" if record.deadlock else "FALSE",)
     for name in (*(n for names in sections.values() for n in names), *configuration.replaced.values()):
         if isinstance(meaning := module.scope.lookup(name), Ambiguous):
             raise ambiguous_name(meaning, configuration.places.get(name, module.place))
@@ -54,23 +62,6 @@ def _with_termination(configuration: Configuration, record: ModelRecord, module:
         return configuration  # ``question_warnings`` says that it is not checked
     properties = tuple(dict.fromkeys((*configuration.named("properties"), "Termination")))
     return replace(configuration, others={**configuration.others, "properties": properties})
-
-
-def _set_constant(old: Configuration, entry: str, module: ModuleInfo) -> Configuration:
-    new = read_constant(entry)
-    (name,) = new.lines
-    if name not in old.lines or "!" not in name:
-        _require_name(name.rpartition("!")[2], module, f"cannot set {name}")
-    if any(variable.name == name for variable in module.variables):
-        raise DiagnosticError([Diagnostic("usage", f"cannot set {name}: it is a variable")])
-    return replace(
-        old,
-        values={**{n: v for n, v in old.values.items() if n != name}, **new.values},
-        replaced={**{n: v for n, v in old.replaced.items() if n != name}, **new.replaced},
-        cases={n: v for n, v in old.cases.items() if n != name},
-        names=tuple(dict.fromkeys((*old.names, *new.names))),
-        lines={**new.lines, **old.lines},
-    )
 
 
 def _select_checks(

@@ -7,6 +7,7 @@ command, the editor and the MCP server see the same model.  All functions may ra
 from __future__ import annotations
 
 import os
+import re
 import tomllib
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -48,6 +49,8 @@ class ProjectSettings:
         if file.name == "pyproject.toml":
             table = table.get("tool", {}).get("tlaverify", {})
         table = self._table("tlaverify", table)
+        if "model" in table:  # the other keys are checked only in the settings of the working directory
+            raise self._refuse("there is no setting model", "model", "each model begins with [[models]]")
         edited, tables = table.get("edited_translations", []), table.get("models", [])
         self._require("edited_translations", edited, list)
         self.edited = tuple(map(self._path, edited))
@@ -59,7 +62,7 @@ class ProjectSettings:
     def records(self, config: Path) -> Iterator[ModelRecord]:
         """The tables about a configuration below the settings' folder; the one that names it comes last."""
         name = config.relative_to(self.file.parent).as_posix()
-        yield from (record for pattern, record in self.defaults if fnmatchcase(name, pattern))
+        yield from (record for pattern, record in self.defaults if _matches(name, pattern))
         if config in self.models:
             yield self.models[config]
 
@@ -68,6 +71,19 @@ class ProjectSettings:
         for config in self.models:
             if not config.is_file():
                 raise self._refuse(f"there is no file {_shorten(config)}", config.name)
+            if not _may_be_model(config):
+                raise self._refuse(f"{config.name} is no configuration", config.name, "name the .cfg file")
+        for pattern, _ in self.defaults:
+            if pattern != "*" and not any(self.matching(pattern)):
+                raise self._refuse(f"{pattern} matches no configuration", pattern, "correct or remove it")
+
+    def matching(self, pattern: str) -> Iterator[Path]:
+        """The configurations that match a pattern, in any order."""
+        top = self.file.parent
+        for folder, _, names in os.walk(top / re.split(r"[*?[]", pattern)[0].rpartition("/")[0]):
+            for file in (Path(folder, name) for name in names if name.endswith((".cfg", ".tla"))):
+                if _matches(Path(os.path.relpath(file, top)).as_posix(), pattern) and _may_be_model(file):
+                    yield file
 
     def _add(self, table: Mapping[str, Any]) -> None:
         for key, value in table.items():
@@ -75,6 +91,8 @@ class ProjectSettings:
                 hints = did_you_mean(key, _TYPES) or (f"the settings are: {', '.join(_TYPES)}",)
                 raise self._refuse(f"a model has no setting {key}", key, *hints)
             self._require(key, value, _TYPES[key])
+            if key in ("properties", "expect_violation") and not (value and all(value)):
+                raise self._refuse(f"{key} names no check", key, "name one, or remove the setting")
         if not (name := table.get("config")):
             raise self._refuse('a model needs a setting such as config = "Spec.cfg"', "models")
         for key, value in table.get("env", {}).items():
@@ -90,6 +108,7 @@ class ProjectSettings:
             expect_violation=table.get("expect_violation", ""),
         )
         if "*" in name:
+            self._path(name)  # refuses a pattern that leaves the project
             self.defaults.append((name.removeprefix("./"), record))
         elif self.models.setdefault(self._path(name), record) is not record:
             raise self._refuse(f"two models have the configuration {name}", name, "give each its own .cfg")
@@ -150,9 +169,7 @@ def declared_configurations(near: Path, with_part: str) -> list[Path]:
         found += (config for config, record in settings.models.items() if getattr(record, with_part))
         for pattern, record in settings.defaults:
             if getattr(record, with_part):
-                top = settings.file.parent
-                below = sorted((top / pattern.partition("*")[0].rpartition("/")[0]).rglob("*.cfg"))
-                found += (c for c in below if fnmatchcase(Path(os.path.relpath(c, top)).as_posix(), pattern))
+                found += sorted(c for c in settings.matching(pattern) if c.suffix == ".cfg")
     return [*map(_shorten, dict.fromkeys(found))]
 
 
@@ -169,6 +186,19 @@ def include_folders(module: Path) -> tuple[Path, ...]:
 def is_edited_translation(module: Path) -> bool:
     """Whether the settings allow the module's translation to differ from its algorithm."""
     return any(named_path(module).is_relative_to(p) for s in settings_above(module) for p in s.edited)
+
+
+def _matches(name: str, pattern: str) -> bool:
+    """``*`` also matches a slash, and ``**/`` also matches no folder."""
+    before, stars, after = pattern.partition("**/")
+    if stars:
+        return _matches(name, before + after) or _matches(name, f"{before}*/{after}")
+    return fnmatchcase(name, pattern)
+
+
+def _may_be_model(file: Path) -> bool:
+    """A module stands for its model only if it has no .cfg file."""
+    return file.suffix != ".tla" or not file.with_suffix(".cfg").exists()
 
 
 def _constant(name: str, value: object) -> str:

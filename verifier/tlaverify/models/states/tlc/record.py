@@ -47,11 +47,12 @@ class ModelRecord:
     def overridden_by(self, other: ModelRecord) -> ModelRecord:
         """Combine two sources.  If ``other`` selects checks, it also decides the expected result."""
         selecting = other if other.selected else self
+        deadlock = None if DEADLOCK_NAME in other.selected else self.deadlock
         return ModelRecord(
             config=other.config or self.config,
             module=other.module or self.module,
             include=tuple(dict.fromkeys((*other.include, *self.include))),
-            deadlock=self.deadlock if other.deadlock is None else other.deadlock,
+            deadlock=deadlock if other.deadlock is None else other.deadlock,
             constants=(*self.constants, *other.constants),
             properties=selecting.properties,
             environment=tuple(dict((*self.environment, *other.environment)).items()),
