@@ -91,7 +91,7 @@ def _record_settings(model: ConfiguredModel, folder: Path) -> Iterator[SettingLi
     record = model.model.record
     if record.module is not None and record_of(model.file).module is not None:
         yield SettingLine("MODULE", relative_path(record.module, folder))
-    for name, folders in (("INCLUDE", record.include), ("DATA", record.data)):
+    for name, folders in (("INCLUDE", record.include), ("DATA", record.data), ("WRITABLE", record.writable)):
         if folders:
             yield SettingLine(name, ", ".join(relative_path(one, folder) for one in folders))
     yield from (SettingLine(f"ENVIRONMENT {name}", value) for name, value in record.environment)

@@ -160,8 +160,7 @@ class ModelFlags:
         list[str] | None, typer.Option(metavar="NAME=VALUE", help="A variable for IOEnv; may be repeated.")
     ] = None
     data: Annotated[
-        list[Path] | None,
-        typer.Option(metavar="DIR", help="Let the model read and write data here; may be repeated."),
+        list[Path] | None, typer.Option(metavar="DIR", help="Let the model read data here; may be repeated.")
     ] = None
 
     def record(self) -> ModelRecord:
@@ -228,6 +227,10 @@ class RunFlags(ModelFlags, ConfirmFlags):
             help="Check only this in a model; may be repeated.",
         ),
     ] = None
+    writable: Annotated[
+        list[Path] | None,
+        typer.Option(metavar="DIR", help="Let the model change existing data files here; may be repeated."),
+    ] = None
 
     simulate: Annotated[bool, typer.Option("--simulate", help="Check random behaviours, not all states.")] = (
         False
@@ -282,7 +285,8 @@ class RunFlags(ModelFlags, ConfirmFlags):
         return ModelTask(max_states, fail_fast, simulation, tuple(self.reach or ()))
 
     def record(self) -> ModelRecord:
-        return replace(ModelFlags.record(self), properties=tuple(self.properties or ()))
+        writable = tuple(folder.resolve() for folder in self.writable or ())
+        return replace(ModelFlags.record(self), properties=tuple(self.properties or ()), writable=writable)
 
     def settings(self) -> dict[str, Any]:
         return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}

@@ -33,7 +33,9 @@ COMMANDS: Final = {
 }
 
 _OPTIONS: Final = {
-    "Model options": ("config", "constants", "no_deadlock", "properties", "expect_violation", "env", "data"),
+    "Model options": (
+        "config", "constants", "no_deadlock", "properties", "expect_violation", "env", "data", "writable",
+    ),
     "Output options": ("quiet", "verbose", "json", "output_format", "reports", "no_color"),
     "Solver options": (
         "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "confirm_tlapm",

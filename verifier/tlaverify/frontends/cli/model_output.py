@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from tlaverify.api.exploring import ExploredModel
+from tlaverify.api.model_files import save_output
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.console import Console
@@ -20,7 +21,7 @@ def write_files(result: ExploredModel, flags: RunFlags, ledgers: Path, console: 
     if result.model is None:
         return
     exploration = result.model.exploration
-    for file, problem in exploration.files.save(protected=[ledgers]).items():
+    for file, problem in save_output(exploration, ledgers).items():
         if problem:
             console.diagnostics(
                 [Diagnostic("output", f"{file} is not written: {problem}", severity="warning")]

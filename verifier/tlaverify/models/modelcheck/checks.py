@@ -24,6 +24,7 @@ from tlaverify.models.modelcheck.results import (
     Status,
     Violation,
 )
+from tlaverify.models.modelcheck.shown import write_alias
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.split import SplitProperty, split_property, state_predicates
 from tlaverify.models.modelcheck.step_tests import BatchTest, StepTest, StepTests
@@ -265,6 +266,8 @@ class Checks:
             return None
 
     def violate(self, check: Check, violation: Violation) -> None:
+        if not self._reported:  # TLC prints only one trace
+            write_alias(self._model, violation.trace)
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
         reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
         self._report(

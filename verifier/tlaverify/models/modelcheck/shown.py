@@ -13,6 +13,7 @@ from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.overrides.run import Moment
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.traces.trace import Trace
 
 
 def shown_states(model: FiniteModel, states: Sequence[State], goal: Term) -> tuple[dict[str, Value], ...]:
@@ -49,6 +50,16 @@ def shown_states(model: FiniteModel, states: Sequence[State], goal: Term) -> tup
                 values[name] = evaluate(term, index)
         shown.append(values)
     return tuple(shown)
+
+
+def write_alias(model: FiniteModel, trace: Trace) -> None:
+    """Let the ALIAS write its files.  It leaves the registers alone, because the exploration goes on."""
+    run = model.instance.run
+    if model.alias is not None and model.instance.reads_run(model.alias):
+        with run.without_effects():
+            shown_states(model, [tuple(state.values()) for state in trace.states], model.alias)
+            written = run.files.written
+        run.files.written = written
 
 
 def _fields(record: Value) -> dict[str, Value]:

@@ -62,6 +62,10 @@ class Disputed(Unlisted):
     """TLA+ gives the term a value, but TLC has another or none.  So a model may not ask the evaluator."""
 
 
+class OnlyInTlc(Unlisted):
+    """The term has a value that only a run of TLC knows, such as its trace."""
+
+
 class Unspecified(NoValue, Undecided):
     """A term such as ``Head(<<>>)``.  The evaluator may still find the value of a formula around it."""
 

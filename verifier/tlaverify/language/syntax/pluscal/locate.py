@@ -38,7 +38,7 @@ class PlusCalOptions:
     add_labels  whether missing labels are added; ``root`` is their prefix.
     keep_pc     whether there is a ``pc`` even if no process needs it, as before version 1.5.
     keep_end    the same for ``Terminating`` and ``Termination``.
-    termination  whether ``Termination`` is to be checked; ``keep_cfg`` forbids adding it to the configuration.
+    termination  whether ``Termination`` is to be checked; ``keep_cfg`` forbids adding it to the .cfg file.
     mistake     why the options cannot be used; ``span`` is where they stand.
     """
 

@@ -12,7 +12,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.evaluate.values import Unlisted, Value, function
 
-_DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
+DATA_SUFFIXES: Final = (".json", ".ndjson", ".jsonl", ".csv", ".tsv", ".txt", ".log")
 """A specification may write only such files, so that it cannot replace a module or the settings."""
 
 
@@ -24,15 +24,36 @@ class DataError(Unlisted):
         self.hint, self.place = hint, place
 
 
+@dataclass(frozen=True, slots=True, eq=False)
+class Output:
+    """What a specification has written to a file.  The parts are linked, so that a copy costs nothing.
+
+    appends   whether the file's old text stays.
+    is_known  False if a part has a value that only TLC knows.
+    """
+
+    appends: bool
+    is_known: bool
+    last: str
+    earlier: Output | None = None
+
+    @property
+    def text(self) -> str:
+        parts = [self]
+        while parts[-1].earlier is not None:
+            parts.append(parts[-1].earlier)
+        return "".join(part.last for part in reversed(parts))
+
+
 @dataclass(slots=True)
 class DataFiles:
     """What a specification may see of the machine, and what it has seen.  The methods raise DataError.
 
-    bases        the folders in which a relative name is looked up.  A new file goes into the first.
+    bases        the folders in which a relative name is looked up.  Output goes into the first.
     allowed      the folders whose files may be used.
     environment  the variables of ``IOEnv``; None if it has no value.
     states       the state of each path that was looked at (``semantics.files.state_of``).
-    written      the parts of the new text of each file.  Only ``save`` writes them.
+    written      the output for each file.  Only ``api/model_files.py`` saves it.
     parsed       for each file, the values that were read from it, by format.
     lines        for the ``id`` of each entry of a log, the entry and its place.
     """
@@ -42,9 +63,10 @@ class DataFiles:
     environment: Mapping[str, str] | None = None
     reads_environment: bool = False
     states: dict[Path, str] = field(default_factory=dict)
-    written: dict[Path, list[str]] = field(default_factory=dict)
+    written: dict[Path, Output] = field(default_factory=dict)
     parsed: dict[Path, dict[object, Value]] = field(default_factory=dict)
     lines: dict[int, tuple[Value, Place]] = field(default_factory=dict)
+    _beside: dict[str, Path] = field(default_factory=dict)
     _located: dict[str, Path] = field(default_factory=dict)
 
     def variables(self) -> Value:
@@ -60,13 +82,22 @@ class DataFiles:
             self._located[name] = self._search(name)
         return self._located[name]
 
-    def _search(self, name: str) -> Path:
+    def _beside_module(self, name: str) -> Path:
+        """The file that TLC uses if it is started in the module's folder."""
         if not self.bases:
             raise Unlisted(f"the file {name} is read only in a TLC model")
+        if name not in self._beside:
+            file = Path(os.path.realpath(self.bases[0] / name))
+            if self._inside_allowed(file) is None:  # another base must not stand in for it
+                hint = "name its folder with --data, or with --writable for output"
+                raise DataError(f"{name} is outside the project", hint)
+            self._beside[name] = file
+        return self._beside[name]
+
+    def _search(self, name: str) -> Path:
+        if (first := self._beside_module(name)) in self.written:
+            return first
         candidates = {base / name: Path(os.path.realpath(base / name)) for base in self.bases}
-        first = candidates[self.bases[0] / name]
-        if self._inside_allowed(first) is None:  # another base must not stand in for the file that TLC reads
-            raise DataError(f"{name} is outside the project", "name its folder with --data")
         existing: dict[str, Path] = {}
         for path, file in candidates.items():
             if self._inside_allowed(file) is not None:
@@ -87,8 +118,13 @@ class DataFiles:
 
     def read(self, file: Path) -> str | None:
         """The text of a located file; None if it does not exist."""
-        if file in self.written:
-            return "".join(self.written[file])
+        if (output := self.written.get(file)) is None:
+            return self._read_disk(file)
+        if not output.is_known:
+            raise Unlisted(f"the text of {file.name} depends on the run of TLC")
+        return (self._read_disk(file) or "") + output.text if output.appends else output.text
+
+    def _read_disk(self, file: Path) -> str | None:
         if not os.path.lexists(file):
             return None
         if not file.is_file():  # reading a pipe would never end
@@ -102,29 +138,19 @@ class DataFiles:
             place = Place(str(file), line, 1, line, 1)
             raise DataError(f"{file.name} is not UTF-8", "convert the file", place) from None
 
-    def write(self, name: str, text: str, *, append: bool) -> None:
-        """Change a file in memory."""
-        file = self.locate(name)
-        if file in self.parsed:  # the exploration keeps results that rest on the old text
+    def write(self, name: str, text: str | None, *, append: bool) -> None:
+        """Change a file in memory.  ``text`` is None if only TLC knows it."""
+        file = self._beside_module(name)
+        # The exploration keeps results that rest on the old text.
+        if file in self.parsed or self._located.get(name, file) != file:
             raise DataError(f"{name} is written after it was read", "write another file")
-        if not append:
-            self.written[file] = []
-        elif file not in self.written:
-            self.written[file] = [self.read(file) or ""]
-        self.written[file].append(text)
+        if append and (before := self.written.get(file)) is not None:
+            self.written[file] = Output(
+                before.appends, before.is_known and text is not None, text or "", before
+            )
+        else:
+            self.written[file] = Output(append, text is not None, text or "")
 
-    def save(self, protected: Sequence[Path] = ()) -> dict[Path, str]:
-        """Write the changed files, except below ``protected``.  Returns the problem of each, or ""."""
-        problems = dict.fromkeys(self.written, "")
-        for file, parts in self.written.items():
-            is_hidden = any(part.startswith(".") for part in (self._inside_allowed(file) or file).parts)
-            is_protected = any(file.is_relative_to(os.path.realpath(folder)) for folder in protected)
-            if file.suffix not in _DATA_SUFFIXES or is_hidden or is_protected:
-                problems[file] = f"a model may write only visible data files ({', '.join(_DATA_SUFFIXES)})"
-                continue
-            try:
-                file.parent.mkdir(parents=True, exist_ok=True)
-                file.write_text("".join(parts), encoding="utf-8")
-            except OSError as error:
-                problems[file] = str(error.strerror)
-        return problems
+    def is_visible_data(self, file: Path) -> bool:
+        is_hidden = any(part.startswith(".") for part in (self._inside_allowed(file) or file).parts)
+        return file.suffix in DATA_SUFFIXES and not is_hidden

@@ -24,8 +24,9 @@ from tlaverify.models.evaluate.values import (
     to_text,
 )
 from tlaverify.models.states.overrides.files import DataError
+from tlaverify.models.states.overrides.functions import as_entries, as_sequence
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import JSON_NUMBER
+from tlaverify.models.states.problems import JSON_NUMBER, OnlyInTlc
 
 _LINE_BREAK: Final = re.compile(r"\r\n?|\n")
 _STRING_OR_NO_VALUE: Final = re.compile(r'"(?:[^"\\]|\\.)*"|(null|NaN|Infinity)')
@@ -148,19 +149,26 @@ def json_object(run: TlcRun, value: Value) -> str:
     return json_text(run, value)
 
 
-def _write(run: TlcRun, name: str, text: str, append: bool) -> bool:
+def _write(run: TlcRun, name: str, find: Callable[[], str], append: bool) -> bool:
+    """The result is TRUE whatever is written."""
+    try:
+        text = find()
+    except OnlyInTlc:
+        text = None
     if run.like_tlc:
         run.files.write(name, text, append=append)
     return True
 
 
-def write_json(run: TlcRun, name: str, value: Value) -> bool:
-    return _write(run, name, json_text(run, value, compared=False), append=False)
+def write_json(run: TlcRun, name: str, value: Callable[[], Value]) -> bool:
+    return _write(run, name, lambda: json_text(run, value(), compared=False), append=False)
 
 
-def write_json_lines(run: TlcRun, name: str, entries: tuple[Value, ...]) -> bool:
-    text = "".join(json_text(run, entry, compared=False) + "\n" for entry in entries)
-    return _write(run, name, text, append=False)
+def write_json_lines(run: TlcRun, name: str, entries: Callable[[], Value]) -> bool:
+    def find() -> str:
+        return "".join(json_text(run, entry, compared=False) + "\n" for entry in as_sequence(entries()))
+
+    return _write(run, name, find, append=False)
 
 
 def read_csv(run: TlcRun, columns: tuple[Value, ...], delimiter: str, name: str) -> Value:
@@ -202,8 +210,12 @@ def count_rows(run: TlcRun, name: str) -> int:
     return sum(1 for _ in _lines(file, run.files.read(file) or ""))
 
 
-def write_row(run: TlcRun, template: str, values: tuple[Value, ...], name: str) -> bool:
+def write_row(run: TlcRun, template: str, values: Callable[[], Value], name: str) -> bool:
     """``CSVWrite``.  The template has Java's ``%s`` or ``%1$s``."""
+    return _write(run, name, lambda: _format_row(template, as_sequence(values())), append=True)
+
+
+def _format_row(template: str, values: tuple[Value, ...]) -> str:
     positions = iter(range(1, len(values) + 1))
 
     def convert(match: re.Match[str]) -> str:
@@ -214,15 +226,19 @@ def write_row(run: TlcRun, template: str, values: tuple[Value, ...], name: str) 
             raise Unlisted(f"CSVWrite cannot fill in {match[0]}")
         return to_text(values[position - 1])
 
-    return _write(run, name, _CONVERSION.sub(convert, template) + "\n", append=True)
+    return _CONVERSION.sub(convert, template) + "\n"
 
 
-def write_record(
-    run: TlcRun, record: Mapping[Value, Value], delimiter: str, header: Value, name: str
-) -> bool:
+def write_record(run: TlcRun, record: Callable[[], Value], delimiter: str, header: Value, name: str) -> bool:
     """``CSVWriteRecord``."""
+    return _write(
+        run, name, lambda: _format_record(run, as_entries(record()), delimiter, header), append=True
+    )
+
+
+def _format_record(run: TlcRun, record: Mapping[Value, Value], delimiter: str, header: Value) -> str:
     fields = run.order.sorted(frozenset(record))
     text = delimiter.join(to_text(record[field]) for field in fields) + "\n"
     if header is TRUE:
         text = delimiter.join(map(str, fields)) + "\n" + text
-    return _write(run, name, text, append=True)
+    return text

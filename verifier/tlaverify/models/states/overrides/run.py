@@ -91,7 +91,7 @@ class TlcRun:
         """Undo what terms store, print and write inside the ``with``.  TLC would not have evaluated them."""
         saved = self.registers, self.printed, self.files.written, self.statistics
         self.registers, self.printed = dict(self.registers), {}
-        self.files.written = {file: [*parts] for file, parts in self.files.written.items()}
+        self.files.written = dict(self.files.written)
         try:
             yield
         finally:

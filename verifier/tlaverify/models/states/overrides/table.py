@@ -21,6 +21,7 @@ from tlaverify.models.states.equality import same, size
 from tlaverify.models.states.overrides import formats, graphs
 from tlaverify.models.states.overrides import functions as f
 from tlaverify.models.states.overrides.run import TlcRun
+from tlaverify.models.states.problems import OnlyInTlc
 
 CHECKS: Final[dict[str, Callable[[Any], Any]]] = {
     "set": f.as_set,
@@ -97,7 +98,7 @@ def _unsupported(why: str, in_tlc: bool = True, **arities: int) -> dict[str, Ove
     """Rows for placeholders without an implementation."""
 
     def refuse(name: str, *_: object) -> None:
-        raise Unlisted(f"{name} {why}")
+        raise (OnlyInTlc if why == _OF_RUN else Unlisted)(f"{name} {why}")
 
     return {
         name: _placeholder("delayed " * arity, partial(refuse, name), in_tlc=in_tlc)
@@ -106,6 +107,7 @@ def _unsupported(why: str, in_tlc: bool = True, **arities: int) -> dict[str, Ove
 
 
 _MISSING: Final = "is not supported in a model"
+_OF_RUN: Final = "depends on the run of TLC"
 _PATHS: Final = {
     "AreConnectedIn": Override("value value function -> bool", graphs.connected),
     "SimplePath": Override("function", graphs.simple_paths),
@@ -129,7 +131,7 @@ OVERRIDES: Final[dict[str, dict[str, Override]]] = {
         "TLCGet": _placeholder("run value", TlcRun.get, effect=Effect.RUN),
         "ToString": _placeholder("run value", TlcRun.to_string),
         "RandomElement": _random("run unlisted", lambda run, s: run.dice.roll(s)),
-        **_unsupported("depends on the run of TLC", JavaTime=0),
+        **_unsupported(_OF_RUN, JavaTime=0),
         **_unsupported(_MISSING, Any=0),
     },
     "TLCExt": {
@@ -139,7 +141,7 @@ OVERRIDES: Final[dict[str, dict[str, Override]]] = {
         ),
         "TLCModelValue": _placeholder("string", Model),
         "PickSuccessor": _placeholder("value -> bool", f.pick_successor),
-        **_unsupported("depends on the run of TLC", Trace=0, CounterExample=0, ToTrace=1, TLCFP=1),
+        **_unsupported(_OF_RUN, Trace=0, CounterExample=0, ToTrace=1, TLCFP=1),
         **_unsupported(_MISSING, AssertError=2, TLCEvalDefinition=1, TLCDefer=1),
     },
     "Randomization": {
@@ -211,17 +213,17 @@ OVERRIDES: Final[dict[str, dict[str, Override]]] = {
         "ToJsonObject": _placeholder("run value", formats.json_object),
         "JsonDeserialize": _placeholder("run string", formats.read_json, effect=Effect.INPUT),
         "ndJsonDeserialize": _placeholder("run string", formats.read_json_lines, effect=Effect.INPUT),
-        "JsonSerialize": Override("run string value -> bool", formats.write_json, effect=Effect.RUN),
+        "JsonSerialize": Override("run string delayed -> bool", formats.write_json, effect=Effect.RUN),
         "ndJsonSerialize": Override(
-            "run string sequence -> bool", formats.write_json_lines, effect=Effect.RUN
+            "run string delayed -> bool", formats.write_json_lines, effect=Effect.RUN
         ),
     },
     "CSV": {
         "CSVRead": _placeholder("run sequence string string", formats.read_csv, effect=Effect.INPUT),
         "CSVRecords": _placeholder("run string", formats.count_rows, effect=Effect.RUN),
-        "CSVWrite": Override("run string sequence string -> bool", formats.write_row, effect=Effect.RUN),
+        "CSVWrite": Override("run string delayed string -> bool", formats.write_row, effect=Effect.RUN),
         "CSVWriteRecord": Override(
-            "run function string value string -> bool", formats.write_record, effect=Effect.RUN
+            "run delayed string value string -> bool", formats.write_record, effect=Effect.RUN
         ),
     },
     "IOUtils": {

@@ -49,7 +49,9 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
             place = configuration.places[name]
             raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
     environment = dict(record.environment)
-    return replace(configuration, others=sections, environment=environment, data_folders=record.data)
+    return replace(
+        configuration, others=sections, environment=environment, data_folders=(*record.data, *record.writable)
+    )
 
 
 def _with_termination(configuration: Configuration, record: ModelRecord, module: ModuleInfo) -> Configuration:

@@ -24,7 +24,7 @@ from tlaverify.models.states.tlc.record import ModelRecord
 KEYS: Final = ("models", "edited_translations")
 _TYPES: Final[dict[str, type]] = {
     "config": str, "module": str, "include": list, "deadlock": bool, "set": dict, "properties": list,
-    "env": dict, "data": list, "expect_violation": str,
+    "env": dict, "data": list, "writable": list, "expect_violation": str,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
 _READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
@@ -35,6 +35,7 @@ class ProjectSettings:
 
     defaults  the tables whose ``config`` is a pattern, with that pattern.
     models    the other tables, by their configuration.
+    ledgers   the folder of the ledgers, in which no model may write.
     edited    the modules, or folders with them, whose translations may differ from their algorithms.
     """
 
@@ -53,6 +54,7 @@ class ProjectSettings:
             raise self._refuse("there is no setting model", "model", "each model begins with [[models]]")
         edited, tables = table.get("edited_translations", []), table.get("models", [])
         self._require("edited_translations", edited, list)
+        self.ledgers = file.parent / str(table.get("ledgers", "ledgers"))
         self.edited = tuple(map(self._path, edited))
         if not isinstance(tables, list):
             raise self._refuse("each model is a table that begins with [[models]]", "models")
@@ -105,6 +107,7 @@ class ProjectSettings:
             properties=tuple(table.get("properties", ())),
             environment=tuple(table.get("env", {}).items()),
             data=tuple(map(self._path, table.get("data", ()))),
+            writable=tuple(map(self._path, table.get("writable", ()))),
             expect_violation=table.get("expect_violation", ""),
         )
         if "*" in name:

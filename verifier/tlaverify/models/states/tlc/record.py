@@ -26,6 +26,7 @@ class ModelRecord:
     properties   the only checks to make; empty for those of the configuration.
     environment  the names and values of variables for ``IOEnv``.
     data         more folders from which the specification may read files.
+    writable     the folders in which it may also change files that it has not created.
     expect_violation  the check that must fail; empty if the model must pass.
     """
 
@@ -38,6 +39,7 @@ class ModelRecord:
     environment: tuple[tuple[str, str], ...] = ()
     data: tuple[Path, ...] = ()
     expect_violation: str = ""
+    writable: tuple[Path, ...] = ()
 
     @property
     def selected(self) -> tuple[str, ...]:
@@ -57,6 +59,7 @@ class ModelRecord:
             properties=selecting.properties,
             environment=tuple(dict((*self.environment, *other.environment)).items()),
             data=tuple(dict.fromkeys((*other.data, *self.data))),
+            writable=tuple(dict.fromkeys((*other.writable, *self.writable))),
             expect_violation=selecting.expect_violation,
         )
 
