@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from tlaverify.api.exploring import ExploredModel
 from tlaverify.api.model_cache import ModelReport
 from tlaverify.api.model_task import ModelTask
-from tlaverify.check.session.snapshot import warnings_of
+from tlaverify.check.session.snapshot import warnings_of_all
 from tlaverify.check.session.transcript import CheckTable
 from tlaverify.check.session.translations import judge_staleness
 from tlaverify.report.answers.explored import explored_table
@@ -19,7 +19,7 @@ def report_model(result: ExploredModel, task: ModelTask, width: int) -> ModelRep
     model, table, remarks = result.model, CheckTable(result.name), result.problems
     if model is not None:
         table = explored_table(result.name, model.system, result.outcomes, width)
-        of_text = map(judge_staleness, warnings_of(model.model.program))
+        of_text = map(judge_staleness, warnings_of_all(model.model.program))
         remarks = (*(d for d in of_text if d.severity != "error"), *model.warnings)
     return ModelReport(
         table,

@@ -98,4 +98,6 @@ def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:
     codes = {d.code for d in diagnostics if d.severity == "error"}
     if "usage" in codes:
         return Exit.USAGE
+    if "free-choice" in codes:
+        return Exit.INCOMPLETE
     return Exit.FAILED if "contradictory" in codes else Exit.UNREADABLE

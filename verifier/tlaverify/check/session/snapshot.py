@@ -119,6 +119,12 @@ def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
     return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 
 
+def warnings_of_all(program: Program) -> tuple[Diagnostic, ...]:
+    """The warnings about the texts of all the user's modules."""
+    alone = (Program({m.name: m}, m) for m in program.modules.values() if not m.library)
+    return tuple(dict.fromkeys((*program.unread, *(d for one in alone for d in warnings_of(one)))))
+
+
 def take_snapshot(
     path: Path, roots: Sequence[Path], known: KnownModules, files: Files, before: Snapshot | None = None
 ) -> Snapshot:

@@ -23,7 +23,8 @@ SetAsFun(pairs) ==
   [x \in {p[1] : p \in pairs} |-> CHOOSE y \in {p[2] : p \in pairs} : <<x, y>> \in pairs]
 
 MkSeq(length, Element(_)) == [i \in 1 .. length |-> Element(i)]
-FunAsSeq(fun, length, capacity) == SubSeq(MkSeq(capacity, LAMBDA i : fun[i]), 1, length)
+FunAsSeq(fun, length, capacity) ==
+  SubSeq(MkSeq(IF length < capacity THEN length ELSE capacity, LAMBDA i : fun[i]), 1, length)
 
 -----------------------------------------------------------------------------
 (* Op(... Op(Op(start, x1), x2) ..., xn) *)

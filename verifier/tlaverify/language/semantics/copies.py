@@ -19,6 +19,8 @@ from tlaverify.language.semantics.clashes import expanded_digest
 from tlaverify.language.semantics.meaning import reached
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Ambiguous, Defined, Entry, FactEntry, place_of
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import move_spans
 
 Copies = Sequence[tuple[ModuleInfo, ModuleInfo]]
 """Library modules, each with the project's module of its name, and after those that it uses."""
@@ -29,6 +31,22 @@ def published_digests() -> dict[str, list[str]]:
     """The digests of published definitions that our library words differently, by ``Module!Name``."""
     file = resources.files("tlaverify.language.library").joinpath("published.json")
     return dict(json.loads(file.read_text(encoding="utf-8")))
+
+
+def replace_stubs(copy: ast.Module, original: ast.Module) -> ast.Module:
+    """Give a copy of the module Apalache the library's Gen and Guess, about whose values nothing is known.
+
+    A copy has stubs such as ``Gen(n) == {}`` only so that TLC can read it.  No proof may rest on them.
+    """
+    ours = {u.name: u for u in original.units if isinstance(u, ast.OpDef) and u.name in ("Gen", "Guess")}
+
+    def replace_stub(unit: ast.Unit) -> ast.Unit:
+        if not isinstance(unit, ast.OpDef) or unit.name not in ours:
+            return unit
+        moved: ast.Unit = move_spans(ours[unit.name], lambda _: unit.span)
+        return moved
+
+    return replace(copy, units=tuple(map(replace_stub, copy.units)))
 
 
 def differences(copies: Copies) -> Iterator[tuple[Definition, Entry, str]]:

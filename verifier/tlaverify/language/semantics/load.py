@@ -19,7 +19,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError,
 from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.clashes import COPY
-from tlaverify.language.semantics.copies import differences, with_copies
+from tlaverify.language.semantics.copies import differences, replace_stubs, with_copies
 from tlaverify.language.semantics.files import DISK, Files, file_state, stays_inside
 from tlaverify.language.semantics.modules import elaborate_module
 from tlaverify.language.semantics.pluscal import with_translation
@@ -344,6 +344,8 @@ class _Loader:
     def _elaborate(self, node: ast.Module, reading: _Reading) -> ModuleInfo:
         origin = node.name + COPY if node.name in self._library else node.name
         built_in = self._library_module(node.name) if node.name in _BUILT_IN else None
+        if node.name == "Apalache":
+            node = replace_stubs(node, self._library_module(node.name).node)
         self._stack.append(reading)
         try:
             return with_translation(

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Symbol
-from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.program import Program
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.operators import BY_THE_BOOK
 from tlaverify.language.syntax.walk import nodes
@@ -55,11 +54,7 @@ def _reading(outer: ast.Name) -> tuple[str, str] | None:
 
 def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
     """Warn about operators that are nondeterministic in Apalache but denote one fixed value in proofs."""
-    return guesses(program.main, (program.main.name,))
-
-
-def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...]:
-    """Like ``guessed_values``, for the definitions that come from the modules named in ``scopes``."""
+    module = program.main
     return tuple(
         Diagnostic(
             "two-readings",
@@ -70,10 +65,15 @@ def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...
             hints=(FREE_CHOICE,),
         )
         for d in module.definitions.values()
-        if d.symbol.scope in scopes and d.place is not None
+        if d.symbol.scope == module.name and d.place is not None
         for s in symbols_in(d.body)
-        if (s.scope, s.name) in _GUESSES
+        if is_guess(s)
     )
+
+
+def is_guess(symbol: Symbol) -> bool:
+    """Whether the operator's definition is only a stub for a free choice of Apalache."""
+    return name_in_tlc(symbol) in _GUESSES
 
 
 def original_name(symbol: Symbol) -> tuple[str, str]:

@@ -22,7 +22,7 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
-from tlaverify.language.semantics.readings import name_in_tlc, two_readings
+from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
@@ -51,7 +51,12 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.models.modelcheck.warnings import changed_overrides, replaced_in_instances, varying_constants
+from tlaverify.models.modelcheck.warnings import (
+    changed_overrides,
+    replaced_in_instances,
+    stub_problem,
+    varying_constants,
+)
 from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
@@ -155,6 +160,8 @@ class Exploration:
         terms = self._evaluated_terms(finite)
         finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
         self._check_copies(finite, terms)
+        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
+            self._add_problem(MODEL, why, (FREE_CHOICE,))
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)

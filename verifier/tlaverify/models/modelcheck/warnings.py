@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Kind, Level, Symbol
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.copies import differences
 from tlaverify.language.semantics.elaborate import FormulaFact, resolve_fact
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.language.semantics.readings import is_project_copy, name_in_tlc, original_name
+from tlaverify.language.semantics.readings import is_guess, is_project_copy, name_in_tlc, original_name
 from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of
@@ -26,6 +28,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import AS_DEFINED, override_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 
 _COMMUNITY_MODULES: Final = frozenset(
     [
@@ -88,12 +91,33 @@ def outside_subscript(system: TransitionSystem) -> list[Symbol]:
 
 
 def subscript_problem(system: TransitionSystem) -> str:
-    """``the subscript of [][Next]_x lacks y``; empty if it mentions every variable."""
-    if not (missing := outside_subscript(system)):
+    """``the subscript of [][Next]_x lacks y``; empty if a stuttering step surely keeps every variable."""
+    kept = set(_kept_by(system.subscript, system.definitions))
+    if kept.issuperset(system.variables):
         return ""
+    missing = outside_subscript(system)
+    how = "lacks" if missing else "may cover only a part of"
+    missing = missing or [variable for variable in system.variables if variable not in kept]
     names = NamesAt(system.module.scope)
     relation, subscript = (show(part, ONE_LINE, names=names) for part in (system.next, system.subscript))
-    return f"the subscript of [][{relation}]_{subscript} lacks {', '.join(v.name for v in missing)}"
+    return f"the subscript of [][{relation}]_{subscript} {how} {', '.join(v.name for v in missing)}"
+
+
+def _kept_by(subscript: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:
+    """The variables whose values the value of the subscript determines."""
+    term = unfold_head(subscript, definitions)
+    if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE:
+        yield term.op
+    elif is_builtin(term, "REC") or _is_tuple(term, definitions):
+        for part in children(term):
+            yield from _kept_by(part, definitions)
+
+
+def _is_tuple(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    term = unfold_head(term, definitions)
+    if is_builtin(term, "\\o"):
+        return all(_is_tuple(part, definitions) for part in term.args)
+    return is_builtin(term, "<<>>")
 
 
 def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
@@ -137,6 +161,14 @@ def changed_overrides(model: TlcModel, used: Iterable[Symbol]) -> Iterator[Symbo
         original, copy = load_module(module).main, model.program.modules[module]
         names = (ours.symbol.name for ours, _, _ in differences([(original, copy)]))
         yield from (symbols[name] for name in names if name in symbols)
+
+
+def stub_problem(
+    terms: Iterable[Term], definitions: Mapping[Symbol, Definition], replaced: Container[Symbol] = ()
+) -> str:
+    """Why no check may pass if the terms use Gen or Guess; empty if they do not."""
+    stub = next((s for s in symbols_under(terms, definitions) if is_guess(s) and s not in replaced), None)
+    return f"{stub.name} is a free choice in Apalache, but one fixed value here" if stub else ""
 
 
 def varying_constants(instance: Instance) -> Iterator[Symbol]:

@@ -7,7 +7,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, is_builtin
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
-from tlaverify.models.modelcheck.warnings import outside_subscript
+from tlaverify.models.modelcheck.warnings import subscript_problem
 from tlaverify.models.systems.system import TransitionSystem
 
 _DETERMINATE_MODULES = ("Sequences", "FiniteSets")
@@ -30,7 +30,7 @@ def is_settled_by_exploration(exploration: Exploration, system: TransitionSystem
         return False
     if any(warning.severity != "note" for warning in exploration.warnings):  # such as a cut-off of Nat
         return False
-    if outside_subscript(system) or model.instance.has_random_steps:
+    if subscript_problem(system) or model.instance.has_random_steps:
         return False
     assert check.formula is not None
     formulas = [system.specification, check.formula]

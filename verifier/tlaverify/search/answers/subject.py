@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.check.session.find_model import find_model, find_record
-from tlaverify.check.session.snapshot import warnings_of
+from tlaverify.check.session.snapshot import warnings_of_all
 from tlaverify.check.session.translations import judge_staleness, require_current_translations
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
@@ -22,11 +22,12 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.readings import FREE_CHOICE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
-from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings
+from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
@@ -163,6 +164,8 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
     why = "only the first theorem without a proof is checked; name the others"
     skipped += [(check, why) for _, check in theorems[1:] if check not in checks]
     terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
+    if stub := stub_problem([*terms, *system.assumed], wider.main.definitions):
+        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
     known = {*own.main.definitions, *own.main.constants, *own.main.variables}
     needed = (
         s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)
@@ -315,9 +318,7 @@ def list_state_predicates(module: ModuleInfo) -> Iterator[str]:
 
 def _list_warnings(program: Program) -> list[Diagnostic]:
     """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
-    modules = (m for m in program.modules.values() if not m.library)
-    found = dict.fromkeys(d for m in modules for d in warnings_of(Program({m.name: m}, m)))
-    return sorted(map(judge_staleness, found), key=lambda d: d.code != "stale-translation")
+    return sorted(map(judge_staleness, warnings_of_all(program)), key=lambda d: d.code != "stale-translation")
 
 
 def _make_refusal(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:

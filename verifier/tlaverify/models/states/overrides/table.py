@@ -249,7 +249,7 @@ OVERRIDES: Final[dict[str, dict[str, Override]]] = {
     ),
     "HTML": _unsupported(f"of module HTML {_MISSING}", in_tlc=False, Markup=1),
     "Toolbox": _unsupported(_MISSING, _TETrace=0),
-    "Apalache": _unsupported(_MISSING, in_tlc=False, Gen=1),
+    "Apalache": _unsupported(_MISSING, Gen=1),
 }
 """By module and operator.  ``docs/from-tlc.md`` describes the differences for users."""
 
