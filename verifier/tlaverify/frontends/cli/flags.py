@@ -263,8 +263,6 @@ class RunFlags(ModelFlags, ConfirmFlags):
             raise UsageProblem("--simulate and --reach are about models, not proofs")
         if "" in (self.properties or ()):
             raise UsageProblem("--property takes the name of a check")
-        if self.only == "proofs" and self.max_states is not None:
-            raise UsageProblem("--max-states is about models, not proofs")
         if (self.simulate or self.reach or self.only == "models") and (self.confirm or self.confirm_tlapm):
             raise UsageProblem("--confirm is about proofs, and this command checks only models")
         if self.graph is not None and self.graph == self.itf:

@@ -295,6 +295,15 @@ class Order:
         self._keys: dict[Value, Key] = {}
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
 
+    def extend(self, names: Iterable[str]) -> bool:
+        """Rank further names after the known ones.  Returns whether one of them is new."""
+        known = len(self._ranks)
+        for name in names:
+            self._ranks.setdefault(name, len(self._ranks))
+        self._keys.clear()
+        self._sorted.clear()
+        return len(self._ranks) > known
+
     def key(self, value: Value) -> Key:
         if isinstance(value, int):
             return 2, value

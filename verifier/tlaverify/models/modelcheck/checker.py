@@ -71,8 +71,6 @@ _FORMULAS_PER_FOREST: Final = 16
 """Few models have more invariants and constraints, so their caches stay smaller than the trees."""
 _WALK_STARTS: Final = 1_000_000
 _WALK_LENGTH: Final = 200
-_SIMULATED_ROOTS: Final = 100_000
-"""Listing more initial states would take longer than the walks."""
 
 
 class ModelChecker:
@@ -135,8 +133,7 @@ class ModelChecker:
         """For each property, the number of expanded states in which its predicates have values."""
         self._possible: Final = [check for check in checks if check.kind is CheckKind.POSSIBLE]
         self._replaced: Final = model.replaced_in(c.formula for c in checks if c.formula is not None)
-        for check in checks:
-            self._checks.add(check)
+        self._checks.add_all(checks)
         with self._limited(0):
             self._traversal.prepare()
         self.ignored: Final = self._traversal.ignored
@@ -478,17 +475,17 @@ class ModelChecker:
             self._graph.walk = []
 
     def simulate(self, simulation: Simulation, limit: int) -> None:
-        """Check random behaviours instead of exploring.  ``limit`` bounds the initial states."""
+        """Check random behaviours instead of exploring.  With over ``limit`` initial states, none passes."""
         graph, traversal = self._graph, self._traversal
         steps = simulation.runs * simulation.depth
         try:
             with self._limited(limit + steps):
-                traversal.start_simulation(min(limit, _SIMULATED_ROOTS))
+                traversal.start_simulation(limit + 1)
                 for _ in traversal.simulate(simulation):
                     self._take_stock()
                 graph.walk = []
                 self._check_liveness(limit, parallel=False)
-                self._is_simulated = not self._checks.failures
+                self._is_simulated = graph.is_started and not self._checks.failures
         finally:
             graph.walk = []
 

@@ -12,7 +12,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, builtin, is_builtin, negation
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.logs import rejected_line
-from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.model import FiniteModel, check_of
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     DEADLOCK,
@@ -100,6 +100,23 @@ class Checks:
         self.incidents: list[Incident] = []
         self.lassos: dict[str, tuple[list[int], int]] = {}
         """For the name of each violated property, the keys of its lasso and the start of the loop."""
+
+    def add_all(self, checks: Sequence[Check]) -> None:
+        """Add the checks.  Those of the configuration that write a register are evaluated in any case."""
+        for name, formula in self._model.writers.items():
+            selected = [check for check in checks if check.name == name]
+            for check in selected:
+                self.add(check)
+            if formula is not None and not selected:
+                unselected = check_of(self._model.instance.system.module, name, formula)
+                try:
+                    self._add(unselected)  # it is not open, so it has no finding
+                except NotExplored as error:
+                    self.incomplete = f"{name} writes a register, but {error.reason}"
+                self.liveness.pop(unselected, None)
+        for check in checks:
+            if check.name not in self._model.writers:
+                self.add(check)
 
     def add(self, check: Check) -> None:
         self.open[check] = None

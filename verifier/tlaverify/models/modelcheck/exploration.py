@@ -62,7 +62,7 @@ from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.texts import only_shows_texts
 from tlaverify.models.states.overrides.warnings import first_difference
-from tlaverify.models.states.problems import INFINITE
+from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
 
 MAX_STATES: Final = 1_000_000
@@ -82,6 +82,8 @@ _STATES_PER_WALK_STEP: Final = 50
 _STATES_BEFORE_EARLY_WALK: Final = 2_000
 """A model with random steps that is no larger than this gets shortest traces."""
 _EARLY_WALK_STEPS: Final = 200
+_FIELDS: Final = 5
+"""So many names of fields fit into the line of a hint."""
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 
 
@@ -297,7 +299,14 @@ class Exploration:
         if self._finite is not None and self._finite.instance.reach.cut:
             departures[INFINITE] = None
         note = f"TLC may stop with an error or give a different verdict for {self.model.name}"
-        found = (Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in departures)
+        missed = sorted(text for text in departures if text.startswith(OUTSIDE_DOMAIN))
+        others = (text for text in departures if text not in missed)
+        found = [Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in others]
+        if missed:
+            fields = ",".join(filter(None, (text.removeprefix(OUTSIDE_DOMAIN) for text in missed[:_FIELDS])))
+            hint = f"check the spelling of{fields}" if fields else "to add an entry, write (x :> v) @@ f"
+            message = f"in {self.model.name}, {OUTSIDE_DOMAIN}"
+            found.append(Diagnostic("weak-check", message, severity="warning", hints=(hint,)))
         return (*self._warnings, *found, *self._output())
 
     def _output(self) -> Iterator[Diagnostic]:

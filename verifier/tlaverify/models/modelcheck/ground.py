@@ -32,6 +32,8 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.keys import KeySpace
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""
@@ -52,6 +54,14 @@ class GroundCode:
 def ground_actions(instance: Instance, action: Term) -> list[GroundTerm]:
     """Actions whose disjunction is the given one.  Raises NotExplored."""
     return _Splitter(instance, "\\/", Binder.EXISTS).split(action, (), _MAX_INSTANCES)
+
+
+def tlc_actions(instance: Instance, action: Term) -> list[GroundTerm]:
+    """Like ``ground_actions``, but split only the outermost disjunctions and quantifiers, as TLC does."""
+    try:
+        return _OuterSplitter(instance, "\\/", Binder.EXISTS).split(action, (), _MAX_INSTANCES)
+    except NotExplored:  # the first step reports the error, with a trace
+        return [(action, ())]
 
 
 def ground_conjuncts(instance: Instance, formula: Term, bindings: Bindings) -> list[GroundTerm]:
@@ -140,3 +150,8 @@ def _is_cell(term: Term) -> bool:
     if is_builtin(term, "APPLY"):
         return _is_cell(term.args[0])
     return isinstance(term, Apply) and term.op.kind is Kind.VARIABLE
+
+
+class _OuterSplitter(_Splitter):
+    def _rewrite(self, term: Term) -> Term:
+        return unfold_head(term, self._instance.definitions)

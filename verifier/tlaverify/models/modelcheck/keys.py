@@ -34,7 +34,7 @@ class KeySpace:
         self.instance: Final = instance
         self.cells_from: Final = cells_from
         self.layout: Final = StateLayout(instance.note_value)
-        self.tracker: Final = Tracker(self.layout)
+        self.tracker: Final = Tracker(self.layout, instance.run)
         self.forest: Final = Forest(self.layout)
         self.formula_room = 0
         """The number of values that each formula may keep beyond its minimum."""

@@ -62,6 +62,8 @@ class FiniteModel:
     other_behaviours    whether replacements give the specification another Init, Next or fairness.
     alias               the record that traces show instead of a state.
     modules             the modules of the program, which has the originals of instantiated definitions.
+    writers             if an invariant or property of the configuration writes a register: the names of all,
+                        selected or not, in their order.  Only those that write have their formulas.
     """
 
     instance: Instance
@@ -73,6 +75,7 @@ class FiniteModel:
     other_behaviours: bool = False
     alias: Term | None = None
     modules: tuple[ModuleInfo, ...] = ()
+    writers: Mapping[str, Term | None] = field(default_factory=dict)
 
     def replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
         r"""The definitions under the specification and these terms that the configuration replaces.
@@ -327,9 +330,21 @@ class TlcModel:
             view=next(iter(view.values()), None),
             alias=next((term for _, term in self._formulas("alias", Level.ACTION)), None),
             modules=tuple(m for top in self.program.modules.values() for m in top.with_nested),
+            writers=self._find_writers(instance),
             other_behaviours=(system.init, system.next, system.fairness)
             != (written.init, written.next, written.fairness),
         )
+
+    def _find_writers(self, instance: Instance) -> dict[str, Term | None]:
+        found: dict[str, Term | None] = dict.fromkeys(self.configuration.listed)
+        for name in found:
+            entry = self.module.scope.lookup(name)
+            if isinstance(entry, Defined) and not entry.definition.params:
+                formula = ref(entry.definition.symbol)
+                used = symbols_under([formula], instance.definitions) if instance.reads_run(formula) else ()
+                if any(name_in_tlc(symbol)[1] in ("TLCSet", "TLCGetAndSet") for symbol in used):
+                    found[name] = formula
+        return found if any(found.values()) else {}
 
     def ordered_configuration(self) -> Configuration:
         """The configuration, with all names that decide TLC's order of values."""

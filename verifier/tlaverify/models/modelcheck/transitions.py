@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import repeat
 from math import ceil
 from typing import Final, TypeAlias
@@ -17,7 +18,13 @@ from typing import Final, TypeAlias
 from tlaverify.kernel.rewrite import children, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
-from tlaverify.models.modelcheck.ground import GroundCode, compile_ground, ground_actions
+from tlaverify.models.modelcheck.ground import (
+    GroundCode,
+    GroundTerm,
+    compile_ground,
+    ground_actions,
+    tlc_actions,
+)
 from tlaverify.models.modelcheck.keys import CaseName, CaseResult, KeySpace, Steps
 from tlaverify.models.modelcheck.trees import GUARD_BITS, Tree, TreeNode
 from tlaverify.models.states.cells import Projection
@@ -192,6 +199,27 @@ class CachedTransitions:
         if not known:
             guards.learn(key)
         return steps
+
+    @cached_property
+    def subactions(self) -> list[tuple[int, GroundTerm]]:
+        """The parts into which TLC splits Next, each with the index of its action."""
+        instance = self._space.instance
+        numbered = enumerate(instance.system.actions)
+        return [
+            (number, part) for number, action in numbered for part in tlc_actions(instance, action.closed)
+        ]
+
+    def steps_in_turn(
+        self, key: int, level: int, subactions: Iterable[tuple[int, GroundTerm]], failed: OnFailure
+    ) -> Iterator[tuple[int, int]]:
+        """Like ``steps``, for actions with effects: a step is computed after the previous one is checked."""
+        space, before = self._space, self._space.state(key)
+        for number, (formula, bindings) in subactions:
+            try:
+                for after in space.instance.successors_in_turn(formula, dict(bindings), before, level):
+                    yield number, key ^ space.key(after)
+            except NotExplored as error:
+                failed(key, error)
 
     def action_between(self, before: int, after: int) -> int:
         """The index of the first action that has this step, according to the ordinary code."""

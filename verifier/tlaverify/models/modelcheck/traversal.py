@@ -62,6 +62,8 @@ class Traversal:
         self.walked = 0
         self.reads_run = False
         """Whether a term uses the level, a register or a statistic.  States are then visited as in TLC."""
+        self._in_turn = False
+        """Whether Next does so.  Each successor is then checked before the next one is computed."""
         self._more_initial: Iterator[int] | None = None
         self._upcoming: deque[int] = deque()
         """The initial states that were taken from ``_more_initial`` for waves, and are not visited yet."""
@@ -89,12 +91,16 @@ class Traversal:
             *model.constraints.values(),
             *model.action_constraints.values(),
             *(c.formula for c in self._checks.open if c.formula and c.kind is not CheckKind.POSTCONDITION),
+            *filter(None, model.writers.values()),
         )
+        self._in_turn = model.instance.reads_run(model.instance.system.next)
         self.reads_run = any(map(model.instance.reads_run, terms))
         if model.view is not None and model.instance.reads_run(model.view):
             raise NotExplored("the VIEW depends on the run of TLC")
         self._constraints = [(name, evaluator(term)) for name, term in model.constraints.items()]
         self.action_constraints = [(n, evaluator(term)) for n, term in model.action_constraints.items()]
+        if self.action_constraints and not self.reads_run:  # a CONSTRAINT may guard an ACTION_CONSTRAINT
+            self.action_constraints[:0] = [(name, _primed(holds)) for name, holds in self._constraints]
         used = {"SYMMETRY": model.symmetry, "VIEW": model.view}
         names = tuple(name for name, term in used.items() if term is not None)
         if self._checks.liveness:  # a cycle of fingerprints need not be a behaviour
@@ -237,11 +243,12 @@ class Traversal:
             while (key := self._upcoming.popleft() if self._upcoming else next(more, None)) is not None:
                 self._one_by_one -= 1
                 charge(Operation.TRANSITION, len(layout.cells) + len(self._checks.state_tests))
-                if self._checks.initial_tests:
-                    with self._model.instance.run.at(Moment(1)):
-                        self._checks.test(self._checks.initial_tests, None, key, key)
-                if self._visit(None, key, True):
-                    self._graph.roots.append(key)
+                if self.reads_run:
+                    self._visit_like_tlc(None, key)
+                else:
+                    self._checks.test(self._checks.initial_tests, None, key, key)
+                    if self._visit(None, key, True):
+                        self._graph.roots.append(key)
                 self._workers.memory.check()
                 if len(self._graph.parents) >= limit or not self._checks.wanted or layout.stored >= room:
                     self._more_initial = more
@@ -265,19 +272,28 @@ class Traversal:
         """Expand the first state of the queue.  It may have a million steps, so yield after each batch."""
         graph, parents = self._graph, self._graph.parents
         key, failures = next(iter(graph.queue)), self._checks.failures
-        steps = self._space.transitions.steps(key, self._checks.failed)
-        charge(Operation.TRANSITION, 2 * len(steps) + len(self._checks.state_tests) + 4)
-        if not steps and failures == self._checks.failures:
-            self._checks.deadlock(key)
+        transitions = self._space.transitions
+        steps: Iterable[tuple[int, int]]
+        if self._in_turn:
+            steps = transitions.steps_in_turn(
+                key, graph.level(key), transitions.subactions, self._checks.failed
+            )
+            count = len(transitions.subactions)
+        else:
+            steps = listed = transitions.steps(key, self._checks.failed)
+            count = len(listed)
+        charge(Operation.TRANSITION, 2 * count + len(self._checks.state_tests) + 4)
         allowed: dict[int, bool] = {}
         for action, change in steps:
             graph.taken[action] += 1
-            if (after := key ^ change) not in allowed:
-                count, allowed[after] = len(parents), self._step(key, after)
+            if (after := key ^ change) not in allowed or self.reads_run:
+                count, allowed[after] = len(parents), self._step(key, after) or allowed.get(after, False)
                 if len(parents) > count:
                     graph.found[action] += 1
                 if not len(allowed) % STATES_PER_BATCH:
                     yield True
+        if not allowed and failures == self._checks.failures:
+            self._checks.deadlock(key)
         if self._checks.liveness:
             others = [after for after in allowed if allowed[after] and after != key]
             graph.edges.add([(key, *others)])
@@ -289,21 +305,64 @@ class Traversal:
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
         if self.reads_run:
-            with self._model.instance.run.at(Moment(self._graph.level(key))):
-                allowed = self._allow_step(key, after)
-        else:
-            allowed = self._allow_step(key, after)
+            return self._walk_like_tlc(key, after) if self._graph.walk else self._visit_like_tlc(key, after)
+        if self._checks.step_tests:
+            self._checks.test(self._checks.step_tests, key, key, after)
+        allowed = not self.action_constraints or self._within(self.action_constraints, key, key, after)
         if self._graph.walk:
             return self._admit(key, after, allowed)
         if self._graph.fingerprint is None and after in self._graph.parents:
             return allowed
         return self._visit(key, after, allowed)
 
-    def _allow_step(self, key: int, after: int) -> bool:
-        """Evaluate the tests of a step.  Returns whether it satisfies the action constraints."""
-        if self._checks.step_tests:
-            self._checks.test(self._checks.step_tests, key, key, after)
-        return not self.action_constraints or self._within(self.action_constraints, key, key, after)
+    def _visit_like_tlc(self, parent: int | None, key: int) -> bool:
+        """TLC tests the constraints, counts the state, tests it, tests the step, and then queues the state.
+
+        Returns whether the step belongs to the model.
+        """
+        graph, checks, run = self._graph, self._checks, self._model.instance.run
+        level = 0 if parent is None else graph.level(parent)
+        inside = self._is_in_model(parent, key, level)
+        fingerprint = key if graph.fingerprint is None else graph.fingerprint(key)
+        is_new, newest = inside and fingerprint not in graph.parents, graph.newest
+        if is_new:
+            graph.parents[fingerprint], graph.newest = parent, key
+        try:
+            with run.at(Moment(level + 1)):
+                if is_new or not inside:
+                    checks.test(checks.state_tests, parent, key, key)
+                if parent is None:
+                    checks.test(checks.initial_tests, None, key, key)
+            if parent is not None and checks.step_tests:
+                with run.at(Moment(level)):
+                    checks.test(checks.step_tests, parent, parent, key)
+        except BaseException:
+            if is_new:  # the exploration may go on, and must then test the state again
+                del graph.in_memory()[0][fingerprint]
+                graph.newest = newest
+            raise
+        if is_new:
+            graph.queue.append(key)
+            if parent is None:
+                graph.roots.append(key)
+        return inside
+
+    def _walk_like_tlc(self, key: int, after: int) -> bool:
+        """In a simulation, TLC tests the constraints last."""
+        checks, run, level = self._checks, self._model.instance.run, self._graph.level(key)
+        with run.at(Moment(level + 1)):
+            checks.test(checks.state_tests, key, after, after)
+        with run.at(Moment(level)):
+            checks.test(checks.step_tests, key, key, after)
+        return self._is_in_model(key, after, level)
+
+    def _is_in_model(self, parent: int | None, key: int, level: int) -> bool:
+        with self._model.instance.run.at(Moment(level + 1)):
+            inside = self._within(self._constraints, parent, key, key)
+        if not inside or parent is None or not self.action_constraints:
+            return inside
+        with self._model.instance.run.at(Moment(level)):
+            return self._within(self.action_constraints, parent, parent, key)
 
     def _visit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Check a state, and add it to the queue if it is new.  Returns whether it belongs to the model."""
@@ -319,11 +378,6 @@ class Traversal:
 
     def _admit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Evaluate the invariants in a state.  Returns whether it is allowed and within the constraints."""
-        if self.reads_run:
-            level = 1 if parent is None else self._graph.level(parent) + 1
-            with self._model.instance.run.at(Moment(level)):
-                self._checks.test(self._checks.state_tests, parent, key, key)
-                return allowed and self._within(self._constraints, parent, key, key)
         self._checks.test(self._checks.state_tests, parent, key, key)
         return allowed and self._within(self._constraints, parent, key, key)
 
@@ -375,6 +429,9 @@ class Traversal:
             yield
 
     def _simulate_step(self, chance: Random) -> bool:
+        if self._in_turn:
+            return self._simulate_in_turn(chance)
+
         def accepts(key: int, after: int) -> bool:
             # Stuttering wastes the walk, unless the level tells the two states apart.
             return self._step(key, after) and (after != key or self.reads_run)
@@ -386,6 +443,21 @@ class Traversal:
         if (step := draw_step(key, steps, chance, accepts)) is not None:
             self._take(step[0], key, step[1])
         return step is not None
+
+    def _simulate_in_turn(self, chance: Random) -> bool:
+        """Draw an action before computing its steps, so that the others have no effects."""
+        key, transitions, checks = self._graph.walk[-1], self._space.transitions, self._checks
+        failures, is_enabled = checks.failures, False
+        for part in chance.sample(transitions.subactions, len(transitions.subactions)):
+            steps = transitions.steps_in_turn(key, self._graph.level(key), [part], checks.failed)
+            tested = [(key ^ change, self._step(key, key ^ change)) for _, change in steps]
+            if following := [after for after, is_allowed in tested if is_allowed]:
+                self._take(part[0], key, chance.choice(following))
+                return True
+            is_enabled |= bool(tested)
+        if not is_enabled and failures == checks.failures:
+            checks.deadlock(key)
+        return False
 
     def _take(self, action: int, key: int, after: int) -> None:
         graph = self._graph
@@ -406,3 +478,7 @@ class Traversal:
             self._workers.pulse()
         for root in graph.roots if self._checks.liveness else ():
             graph.edges.add_step(root, root)
+
+
+def _primed(holds: StepTest) -> StepTest:
+    return lambda _, after: holds(after, after)

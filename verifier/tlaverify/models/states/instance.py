@@ -239,11 +239,36 @@ class Instance:
     def all_initial(self) -> Iterable[State]:
         """Like ``initial``, with every outcome of each random choice."""
         if self.reads_run(self.system.init):
-            with self.run.at(Moment(0)):  # as in TLC, where no state exists yet
-                return self._enumerated(lambda _: self.initial(), self.system.init)(())
+            return self._in_turn(
+                lambda _: self.initial(), self.system.init, (), level=0
+            )  # no state exists yet
         if not self._writer.facts.random(self.system.init):
             return self.initial()
         return self._enumerated(lambda _: self.initial(), self.system.init)(())
+
+    def successors_in_turn(
+        self, action: Term, bindings: Mapping[Symbol, Value], state: State, level: int
+    ) -> Iterator[State]:
+        """Like ``action``, but the effects of a step happen only when its successor is asked for."""
+        key = action, tuple(bindings), "steps"
+        if key not in self._functions:
+            self._functions[key] = self._generator(action, self.system.place, False, key[1])
+        generator = self._functions[key]
+        self.count_calls(generator)
+        return self._in_turn(lambda before: generator(before, *bindings.values()), action, state, level)
+
+    def _in_turn(
+        self, generator: Callable[[State], Iterator[State]], formula: Term, state: State, level: int
+    ) -> Iterator[State]:
+        if self._writer.facts.random(formula):
+            generator = self.run.dice.all_outcomes(generator)
+        states, moment = self._guarded(generator(state)), Moment(level)
+        while True:
+            with self.run.at(moment):
+                found = next(states, None)
+            if found is None:
+                return
+            yield found
 
     def _enumerated(
         self, generator: Callable[[State], Iterator[State]], formula: Term
@@ -363,8 +388,9 @@ class Instance:
             if not reordered:
                 self._meaning.departures.pop(REORDERED, None)
 
-    def _generator(self, formula: Term, place: Place, initial: bool) -> Any:
-        name = self._compiling(lambda: write_generator(self._writer, formula, initial, place))
+    def _generator(self, formula: Term, place: Place, initial: bool, params: Sequence[Symbol] = ()) -> Any:
+        bound = {p: Var(self._writer.fresh("p")) for p in params}
+        name = self._compiling(lambda: write_generator(self._writer, formula, initial, place, bound))
         self._sizes[self._writer.names[name]] = self._size(formula)
         return self._writer.names[name]
 
@@ -418,7 +444,7 @@ class Instance:
         self, term: Term, bindings: Mapping[Symbol, Value], most: int
     ) -> Sequence[Value] | None:
         """A set's elements in order; None unless it is the same in all states and has ``most`` or fewer."""
-        if self.reads(term) != Reads():
+        if self.reads(term) != Reads() or not self.is_trackable(term):
             return None
         own = {symbol: value for symbol, value in bindings.items() if symbol in term.free}
         found = self.call(self._function(term, [*own], self._writer.raw), (), *own.values())

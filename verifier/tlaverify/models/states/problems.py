@@ -27,6 +27,9 @@ COUNTER: Final = "a register that accumulates may differ in TLC, which evaluates
 GENERATED: Final = "TLC may count more generated states, because it generates some steps several times"
 JSON_NUMBER: Final = "TLC changes a number in JSON that is no integer of 32 bits; this exploration does not"
 CAUSAL: Final = "CausalOrder may put concurrent entries in another order than TLC"
+DATA_ORDER: Final = "TLC may read the data files in another order, and CHOOSE may then take another string"
+# TLC has the same value, and warns.  A field may follow this text.
+OUTSIDE_DOMAIN: Final = "an EXCEPT changes nothing, because its argument is outside the domain"
 
 FAILURES = (
     Unlisted,

@@ -11,8 +11,9 @@ from typing import Any, Final, TypeAlias
 
 from tlaverify.models.evaluate.values import Function, Value, pairs
 from tlaverify.models.states.cells import CellSet, StateLayout, StatePart
-from tlaverify.models.states.compile.computed import apply, update
+from tlaverify.models.states.compile.computed import apply, except_functions
 from tlaverify.models.states.memo import Memo
+from tlaverify.models.states.overrides.run import TlcRun
 
 CellPath: TypeAlias = Any
 """The index of a variable, or a tuple of that index and arguments: ``(2, p, q)`` for ``f[p][q]``."""
@@ -32,9 +33,14 @@ class CellChange(int):
 class Tracker:
     """What the tracked states of one layout share."""
 
-    def __init__(self, layout: StateLayout) -> None:
+    def __init__(self, layout: StateLayout, run: TlcRun) -> None:
+        _, self._update = except_functions(run)
         self.layout: Final = layout
         self.usual_places: Final = Memo[CellPath, _Place](lambda path: self.place(path, 0), _MAX_PATHS)
+
+    def update(self, function: Any, path: tuple[Value, ...], new: Callable[[Any], Any]) -> Any:
+        change = (lambda old: self.update(old, path[1:], new)) if path[1:] else new
+        return self._update(function, path[0], change)
 
     def place(self, path: CellPath, key: int) -> _Place:
         variable, *rest = (path,) if type(path) is int else path
@@ -98,7 +104,7 @@ class TrackedState(dict[CellPath, Any]):
         if key & part.domains.mask:
             part, rest, cells = self._tracker.place(path, key)
         code = key & part.field.mask
-        value = _updated(part.values[code], rest, new) if rest else new(part.values[code])
+        value = self._tracker.update(part.values[code], rest, new) if rest else new(part.values[code])
         self.reads.append(cells)
         return CellChange(change ^ code ^ part.codes[value])
 
@@ -166,10 +172,6 @@ KEPT: Final = CellChange(0)
 
 def _constantly(value: Value) -> Callable[[Value], Value]:
     return lambda _: value
-
-
-def _updated(function: Any, path: tuple[Value, ...], new: Callable[[Any], Any]) -> Any:
-    return update(function, path[0], (lambda old: _updated(old, path[1:], new)) if path[1:] else new)
 
 
 def _differing_entry(part: StatePart, difference: int) -> tuple[Any, StatePart] | None:

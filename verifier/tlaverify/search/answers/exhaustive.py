@@ -28,8 +28,8 @@ def is_settled_by_exploration(exploration: Exploration, system: TransitionSystem
     # What keeps a proof from covering the model also keeps the model from covering the specification.
     if coverage.replaced or exploration.proof(check, ()).gap or exploration.problems():
         return False
-    if any(warning.severity != "note" for warning in exploration.warnings):  # such as a cut-off of Nat
-        return False
+    if any(w.severity != "note" and w.code != "weak-check" for w in exploration.warnings):
+        return False  # such as a cut-off of Nat
     if subscript_problem(system) or model.instance.has_random_steps:
         return False
     assert check.formula is not None

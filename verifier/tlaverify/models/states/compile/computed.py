@@ -48,7 +48,7 @@ from tlaverify.models.states.compile.quantified import numbers
 from tlaverify.models.states.equality import MAX_SET_SIZE, in_domain, member, rules, same, tlc_rules
 from tlaverify.models.states.overrides.functions import as_set, merge
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import OVERFLOW, Disputed, OutOfSteps
+from tlaverify.models.states.problems import OUTSIDE_DOMAIN, OVERFLOW, Disputed, OutOfSteps
 
 
 class Computed(dict[Value, Value]):
@@ -138,33 +138,42 @@ _EXCEPT_CACHE: Final[dict[tuple[int, Value, Value], tuple[Function, Function]]] 
 _MAX_EXCEPT_CACHE: Final = 4096
 
 
-def _except(f: Any, x: Any, value: Any) -> Any:
-    if type(f) is tuple:
-        if type(x) is int:
-            return (*f[: x - 1], value, *f[x:]) if 0 < x <= len(f) else f
-    elif type(f) is not Function:
-        raise Unlisted(f"{to_text(f)} is not a function")
-    elif x in f:
-        if f[x] is value:
-            return f
-        known = _EXCEPT_CACHE.get(key := (id(f), x, value))
-        if known is None:
-            if len(_EXCEPT_CACHE) >= _MAX_EXCEPT_CACHE:
-                _EXCEPT_CACHE.clear()
-            out = Function(f)
-            out[x], out.known_hash = value, None
-            known = _EXCEPT_CACHE[key] = out, f
-        return known[0]
-    member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
-    return f
+def except_functions(run: TlcRun) -> tuple[Callable[..., Any], Callable[..., Any]]:
+    """EXCEPT with a value, and with a function of ``@``.  Closures cost less per call than partial ones."""
 
+    def outside(f: Any, x: Any) -> Any:
+        if run.like_tlc:
+            run.departures[f"{OUTSIDE_DOMAIN} {to_text(x)}" if type(x) is str else OUTSIDE_DOMAIN] = None
+        return f
 
-def update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
-    """``[f EXCEPT ![x] = change(@)]``."""
-    if type(f) is Function and x in f:
-        return _except(f, x, change(f[x]))
-    inside = type(f) is tuple and type(x) is int and 0 < x <= len(f)
-    return _except(f, x, change(f[x - 1]) if inside else None)
+    def except_(f: Any, x: Any, value: Any) -> Any:
+        if type(f) is tuple:
+            if type(x) is int:
+                return (*f[: x - 1], value, *f[x:]) if 0 < x <= len(f) else outside(f, x)
+        elif type(f) is not Function:
+            raise Unlisted(f"{to_text(f)} is not a function")
+        elif x in f:
+            if f[x] is value:
+                return f
+            known = _EXCEPT_CACHE.get(key := (id(f), x, value))
+            if known is None:
+                if len(_EXCEPT_CACHE) >= _MAX_EXCEPT_CACHE:
+                    _EXCEPT_CACHE.clear()
+                out = Function(f)
+                out[x], out.known_hash = value, None
+                known = _EXCEPT_CACHE[key] = out, f
+            return known[0]
+        member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
+        return outside(f, x)
+
+    def update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
+        """``[f EXCEPT ![x] = change(@)]``."""
+        if type(f) is Function and x in f:
+            return except_(f, x, change(f[x]))
+        inside = type(f) is tuple and type(x) is int and 0 < x <= len(f)
+        return except_(f, x, change(f[x - 1]) if inside else None)
+
+    return except_, update
 
 
 _keys: Final = lru_cache(1024)(domain)
@@ -307,6 +316,7 @@ def steps(
 def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
     """The names that generated code can use."""
     order, departures, like_tlc = run.order, run.departures, run.like_tlc
+    except_, update = except_functions(run)
     work = Work(steps=sys.maxsize, size=MAX_SET_SIZE, order=order)
 
     def each(s: Any) -> Iterable[Value]:
@@ -392,7 +402,7 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "same_unlisted": _same_unlisted,
         "whole": _explicit,
         "apply": apply,
-        "except_": _except,
+        "except_": except_,
         "update": update,
         "domain": _domain,
         "interval": _interval,

@@ -11,6 +11,7 @@ from tlaverify.kernel.binders import let as let_term
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin_of, ref
+from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.states.compile.tracked import is_alias
 from tlaverify.models.states.compile.views import CodeScope, Var
 
@@ -45,7 +46,13 @@ def must_inline(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition])
         return d.symbol in _primed(rest, definitions)
     if any(p.arity for p in d.params):
         return True
+    if _calls_tlc(d.body, "TLCGet") and _calls_tlc(rest, "TLCSet"):
+        return True  # ``TlcRun.store`` must see the read, to tell a counter from a maximum
     return d.symbol in _primed(rest, definitions) or not _primed(d.body, definitions).isdisjoint(d.params)
+
+
+def _calls_tlc(term: Term, name: str) -> bool:
+    return isinstance(term, Apply) and name_in_tlc(term.op) == ("TLC", name)
 
 
 def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]:

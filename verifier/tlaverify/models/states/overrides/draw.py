@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import chain
 from math import comb, prod
 from random import Random
 from typing import Any, Final
@@ -137,23 +138,38 @@ class RandomChoices:
 
         def outcomes(state: Any) -> Iterator[Any]:
             planned: list[int] = []
-            try:
-                for _ in range(_MAX_OUTCOMES):
-                    self._planned, self._sizes = planned, []
-                    yield from generator(state)
-                    if prod(self._sizes) > _MAX_OUTCOMES:
-                        break
-                    del planned[len(self._sizes) :]
-                    while planned and planned[-1] + 1 >= self._sizes[len(planned) - 1]:
-                        planned.pop()
-                    if not planned:
-                        return
-                    planned[-1] += 1
-                self._departures[SAMPLED] = None
-                self._chance = Random(0)  # a state must have the same successors each time
-                for _ in range(_SAMPLES):
-                    yield from generator(state)
-            finally:
-                self._planned = self._chance = None
+            for _ in range(_MAX_OUTCOMES):
+                sizes: list[int] = []
+                yield from self._rolling(generator, state, (planned, sizes, None))
+                if prod(sizes) > _MAX_OUTCOMES:
+                    break
+                del planned[len(sizes) :]
+                while planned and planned[-1] + 1 >= sizes[len(planned) - 1]:
+                    planned.pop()
+                if not planned:
+                    return
+                planned[-1] += 1
+            self._departures[SAMPLED] = None
+            chance = Random(0)  # a state must have the same successors each time
+            for _ in range(_SAMPLES):
+                yield from self._rolling(generator, state, (planned, [], chance))
 
         return outcomes
+
+    def _rolling(
+        self,
+        generator: Callable[[Any], Iterable[Any]],
+        state: Any,
+        rolls: tuple[list[int], list[int], Random | None],
+    ) -> Iterator[Any]:
+        """The rolls apply only while the generator runs, because the caller may draw between its results."""
+        results = chain.from_iterable(map(generator, [state]))
+        while True:
+            self._planned, self._sizes, self._chance = rolls
+            try:
+                result = next(results, None)
+            finally:
+                self._planned = self._chance = None
+            if result is None:
+                return
+            yield result

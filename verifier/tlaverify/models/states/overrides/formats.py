@@ -26,7 +26,7 @@ from tlaverify.models.evaluate.values import (
 from tlaverify.models.states.overrides.files import DataError
 from tlaverify.models.states.overrides.functions import as_entries, as_sequence
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import JSON_NUMBER, OnlyInTlc
+from tlaverify.models.states.problems import DATA_ORDER, JSON_NUMBER, OnlyInTlc
 
 _LINE_BREAK: Final = re.compile(r"\r\n?|\n")
 _STRING_OR_NO_VALUE: Final = re.compile(r'"(?:[^"\\]|\\.)*"|(null|NaN|Infinity)')
@@ -40,7 +40,19 @@ def _read_once(run: TlcRun, name: str, form: object, parse: Callable[[Path, str 
     known = run.files.parsed.setdefault(file, {})
     if form not in known:
         known[form] = parse(file, run.files.read(file))
+    if (file, form) not in run.ranked:  # TLC orders strings as it first reads them
+        run.ranked[file, form] = run.order.extend(_strings_in(known[form]))
+        if sum(run.ranked.values()) > 1:
+            run.departures[DATA_ORDER] = None
     return known[form]
+
+
+def _strings_in(data: object) -> Iterator[str]:
+    if isinstance(data, str):
+        yield data
+    elif isinstance(data, tuple | Function):
+        for part in data.items() if isinstance(data, Function) else data:
+            yield from _strings_in(part)
 
 
 def _lines(file: Path, text: str) -> Iterator[tuple[str, Place]]:

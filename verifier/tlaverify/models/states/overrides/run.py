@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.models.evaluate.values import (
@@ -19,7 +20,7 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.states.overrides.draw import RandomChoices
 from tlaverify.models.states.overrides.files import DataFiles
-from tlaverify.models.states.problems import COUNTER, GENERATED, PRINTED
+from tlaverify.models.states.problems import COUNTER, FAILURES, GENERATED, PRINTED
 
 FIXED_KEYS: Final = ("config", "duration", "exit", "pause")
 """The keys of TLCGet and TLCSet whose result is the same throughout a run."""
@@ -68,6 +69,8 @@ class TlcRun:
         """Whether a register or a statistic was read, so that another exploration would see other values."""
         self.only_shows_texts = False
         """Whether no check can depend on a result of ToString or ToJson (``texts.py``)."""
+        self.ranked: dict[tuple[Path, object], bool] = {}
+        """For each file that was read, with its format: whether it has added strings to ``order``."""
         self._counters: set[Value] = set()
         self._read_for_set: list[Value] | None = None
 
@@ -160,11 +163,19 @@ class TlcRun:
         outer, self._read_for_set = self._read_for_set, []
         try:
             self.registers[key] = _value_if_known(find)
-            if self._read_for_set:
+            if self._read_for_set and key not in self._counters and not self._is_idempotent(key, find):
                 self._counters.add(key)
         finally:
             self._read_for_set = outer
         return True
+
+    def _is_idempotent(self, key: Value, find: Callable[[], Value]) -> bool:
+        """Whether repeating the latest TLCSet would change nothing, as for a maximum or a union."""
+        first, self._read_for_set = self._read_for_set or [], []
+        with self.without_effects(), suppress(*FAILURES):
+            # Without a second read, the old value has come from a LET.
+            return {*first} == {key} and find() == self.registers[key] and {*self._read_for_set} == {key}
+        return False
 
     def get_and_set(self, key: Value, op: Callable[..., Value], operand: Value, default: Value) -> Value:
         old = self.get_or_default(key, default)

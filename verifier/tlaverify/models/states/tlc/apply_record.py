@@ -50,7 +50,11 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
             raise error_at("configuration", f"the module defines no {name}", place, hints=hints)
     environment = dict(record.environment)
     return replace(
-        configuration, others=sections, environment=environment, data_folders=(*record.data, *record.writable)
+        configuration,
+        others=sections,
+        listed=(*configuration.named("invariants"), *configuration.named("properties")),
+        environment=environment,
+        data_folders=(*record.data, *record.writable),
     )
 
 

@@ -67,6 +67,7 @@ class Configuration:
     others    the names in the other sections, by section.
     lines     the line on which each constant gets its value, for messages.
     places    where each name of the other sections stands, for messages.
+    listed    the invariants and properties, including those that the record does not select.
     environment, data_folders  those of the model's record (``ModelRecord``).
     """
 
@@ -79,6 +80,7 @@ class Configuration:
     places: Mapping[str, Place] = field(default_factory=dict)
     environment: Mapping[str, str] = field(default_factory=dict)
     data_folders: tuple[Path, ...] = ()
+    listed: tuple[str, ...] = ()
 
     def named(self, section: str) -> tuple[str, ...]:
         """The names listed in a section such as ``invariants``."""
