@@ -10,6 +10,7 @@ import pytest
     [
         ("wrong/05-*", "check Replay_good.cfg --expect-violation Accepted", 10, ""),
         ("wrong/05-*", "check Replay_good.cfg -p Accepted", 0, ""),
+        ("wrong/05-*", "infer Replay_good.cfg -p Accepted", 0, ""),
         ("wrong/05-*", "check Replay_bad.cfg", 10, "line 2 of bad.ndjson"),
         ("wrong/06-*", "check Route.tla", 0, ""),
         ("wrong/06-*", "check Peak.tla", 10, ""),

@@ -16,6 +16,8 @@ from tlaverify.frontends.cli.flags import ProofFlags, with_flags
 class StabilityFlags(ProofFlags):
     """The flags of ``verify check --stability``."""
 
+    UNLISTED = ("recheck",)
+
     seeds: Annotated[int, typer.Option(min=1, metavar="N", help="The number of extra random seeds.")] = 10
 
 

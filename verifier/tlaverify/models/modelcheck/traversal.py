@@ -328,12 +328,13 @@ class Traversal:
         if is_new:
             graph.parents[fingerprint], graph.newest = parent, key
         try:
-            with run.at(Moment(level + 1)):
-                if is_new or not inside:
+            if checks.state_tests and (is_new or not inside):
+                with run.at(Moment(level + 1)):
                     checks.test(checks.state_tests, parent, key, key)
-                if parent is None:
+            if parent is None:
+                with run.at(Moment(1)):
                     checks.test(checks.initial_tests, None, key, key)
-            if parent is not None and checks.step_tests:
+            elif checks.step_tests:
                 with run.at(Moment(level)):
                     checks.test(checks.step_tests, parent, parent, key)
         except BaseException:

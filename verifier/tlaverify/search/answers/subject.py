@@ -140,6 +140,8 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
         (check if claimed else _restore_temporal_check(check, own.main, model), claimed)
         for check, claimed in named
     ]
+    at_the_end = {c.name: c for c in configured if c.kind is CheckKind.POSTCONDITION}
+    named = [(at_the_end.get(check.name, check), claimed) for check, claimed in named]
     theorems: list[tuple[str, Check]] = []
     if not named and not any(c.formula is not None for c in configured):
         theorems = sorted(_list_open_theorems(own.main), key=lambda t: t[1].kind is not CheckKind.INVARIANT)

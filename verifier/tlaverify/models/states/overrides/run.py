@@ -20,7 +20,7 @@ from tlaverify.models.evaluate.values import (
 )
 from tlaverify.models.states.overrides.draw import RandomChoices
 from tlaverify.models.states.overrides.files import DataFiles
-from tlaverify.models.states.problems import COUNTER, FAILURES, GENERATED, PRINTED
+from tlaverify.models.states.problems import COUNTER, FAILURES, GENERATED, PRINTED, OnlyInTlc
 
 FIXED_KEYS: Final = ("config", "duration", "exit", "pause")
 """The keys of TLCGet and TLCSet whose result is the same throughout a run."""
@@ -142,7 +142,7 @@ class TlcRun:
         """``TLCGet(key).field``.  TLC has more fields, so a missing one is no error of the specification."""
         record = self.get(key)
         if not isinstance(record, Function) or field not in record:
-            raise Unlisted(f"TLCGet({to_text(key)}).{field} depends on the run of TLC")
+            raise OnlyInTlc(f"TLCGet({to_text(key)}).{field} depends on the run of TLC")
         if field == "generated":
             self.departures[GENERATED] = None
         return record[field]
@@ -234,7 +234,7 @@ def _is_register(key: Value) -> bool:
 
 
 def _unsupported(key: Value) -> Unlisted:
-    return Unlisted(f"TLCGet({to_text(key)}) depends on the run of TLC")
+    return OnlyInTlc(f"TLCGet({to_text(key)}) depends on the run of TLC")
 
 
 def _value_if_known(find: Callable[[], Value]) -> Value | None:
