@@ -19,7 +19,7 @@ import pytest
         ("04", "check --list Stairs.tla -k a -k b", 2, "given twice"),
         ("04", "check Stairs.cfg -p deadlock --no-deadlock", 2, "switched off"),
         ("04", "check Stairs.cfg --expect-violation=", 2, "name of a check"),
-        ("04", "check Stairs.cfg -I none", 2, "no such folder"),
+        ("04", "check Stairs.cfg --data none", 2, "no such folder"),
         ("04", "check Stairs.cfg --simulate --confirm", 2, "about proofs"),
         ("04", "ledger check --recheck 5%", 2, "tests the cache"),
         ("04", "infer Stairs.tla -x", 2, "no effect"),

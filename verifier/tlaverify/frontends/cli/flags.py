@@ -172,6 +172,8 @@ class ModelFlags:
             names = [re.split("=|<-", entry)[0].strip() for entry in dict.fromkeys(entries or ())]
             if twice := next((name for name in names if names.count(name) > 1), None):
                 raise UsageProblem(f"{flag} gives {twice} two values", "run the command once for each")
+        if missing := next((folder for folder in self.data or () if not folder.is_dir()), None):
+            raise UsageProblem(f"--data {missing}: there is no such folder")
         if self.expect_violation == "":
             raise UsageProblem("--expect-violation takes the name of a check")
         return ModelRecord(
@@ -308,10 +310,6 @@ def _refuse_idle_flags(flags: Flags) -> None:
             raise UsageProblem(f"{flag} has no effect in this command", "see --help for its flags")
     if isinstance(flags, ProofFlags) and flags.recheck and flags.settings()["cache"] is False:
         raise UsageProblem("--recheck tests the cache, which this run does not use", "leave it out")
-    for flag, folders in (("-I", flags.roots), ("--data", getattr(flags, "data", None))):
-        for folder in folders or ():
-            if not folder.is_dir():
-                raise UsageProblem(f"{flag} {folder}: there is no such folder")
 
 
 def with_flags(
