@@ -26,8 +26,8 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
-    code = run(["infer", *QUICK, *words, "--json"])
+def asked(capsys: pytest.CaptureFixture[str], *words: str, jobs: str = "1") -> dict[str, Any]:
+    code = run(["infer", "--jobs", jobs, "--max-states", "2000", *words, "--json"])
     found: dict[str, Any] = json.loads(capsys.readouterr().out)
     schema = read_schema("infer")
     jsonschema.Draft202012Validator(schema).validate(found)
@@ -147,7 +147,7 @@ def test_a_folder_gets_an_answer_for_each_model(capsys: pytest.CaptureFixture[st
     Path("some/deep").mkdir(parents=True)
     for name in ("Lift.tla", "Lift.cfg", "Lift_possible.cfg", "Blink.tla"):
         shutil.copy(name, "some/deep")
-    found = asked(capsys, "some", "--jobs", jobs)
+    found = asked(capsys, "some", jobs=jobs)
     assert found["exit"] == 10
     assert [(Path(m["configuration"]).name, m["exit"]) for m in found["models"]] == [
         ("Blink.tla", 0),
