@@ -10,7 +10,7 @@ from tlaverify import api
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.modelcheck.model import default_system
-from tlaverify.models.systems.sizes import list_fixed_sizes
+from tlaverify.models.states.constants.sizes import list_fixed_sizes
 
 DATA = Path(__file__).parent.parent / "data"
 ROLES = 'Roles == [u \\in User |-> IF u = 1 THEN "reader" ELSE "writer"]'

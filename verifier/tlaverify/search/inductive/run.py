@@ -27,8 +27,8 @@ from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.sizes import list_fixed_sizes
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
