@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, refuse_keywords
+from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, require_format
 from tlaverify.frontends.cli.signals import final_exit, reporting
 
 if TYPE_CHECKING:
@@ -58,7 +58,7 @@ def print_comparison(
     from tlaverify.report.tree import summary_line
 
     settings, wanted = gate_settings(flags), formats_of(reports)
-    refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
+    require_format(("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     console.limit_remarks(MAX_REMARKS if brief else None)
     observer = BriefGateObserver(console, postpone=not console.machine)

@@ -22,7 +22,7 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import Program
-from tlaverify.language.semantics.readings import name_in_tlc, two_readings
+from tlaverify.language.semantics.readings import FREE_CHOICE, name_in_tlc, two_readings
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
@@ -51,13 +51,18 @@ from tlaverify.models.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.models.modelcheck.warnings import changed_overrides, replaced_in_instances, varying_constants
+from tlaverify.models.modelcheck.warnings import (
+    changed_overrides,
+    replaced_in_instances,
+    stub_problem,
+    varying_constants,
+)
 from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.run import MAX_PRINTED
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.texts import only_shows_texts
 from tlaverify.models.states.overrides.warnings import first_difference
-from tlaverify.models.states.problems import INFINITE
+from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
 
 MAX_STATES: Final = 1_000_000
@@ -77,6 +82,8 @@ _STATES_PER_WALK_STEP: Final = 50
 _STATES_BEFORE_EARLY_WALK: Final = 2_000
 """A model with random steps that is no larger than this gets shortest traces."""
 _EARLY_WALK_STEPS: Final = 200
+_FIELDS: Final = 5
+"""So many names of fields fit into the line of a hint."""
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 
 
@@ -155,6 +162,8 @@ class Exploration:
         terms = self._evaluated_terms(finite)
         finite.instance.run.only_shows_texts = only_shows_texts(terms, finite.instance.definitions)
         self._check_copies(finite, terms)
+        if why := stub_problem(terms, finite.instance.definitions, finite.instance.replaced):
+            self._add_problem(MODEL, why, (FREE_CHOICE,))
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)
@@ -290,7 +299,14 @@ class Exploration:
         if self._finite is not None and self._finite.instance.reach.cut:
             departures[INFINITE] = None
         note = f"TLC may stop with an error or give a different verdict for {self.model.name}"
-        found = (Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in departures)
+        missed = sorted(text for text in departures if text.startswith(OUTSIDE_DOMAIN))
+        others = (text for text in departures if text not in missed)
+        found = [Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in others]
+        if missed:
+            fields = ",".join(filter(None, (text.removeprefix(OUTSIDE_DOMAIN) for text in missed[:_FIELDS])))
+            hint = f"check the spelling of{fields}" if fields else "to add an entry, write (x :> v) @@ f"
+            message = f"in {self.model.name}, {OUTSIDE_DOMAIN}"
+            found.append(Diagnostic("weak-check", message, severity="warning", hints=(hint,)))
         return (*self._warnings, *found, *self._output())
 
     def _output(self) -> Iterator[Diagnostic]:

@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
-from tlaverify.models.systems.sizes import list_fixed_sizes
+from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.infer.premises.model_assumptions import list_instantiated_assumptions

@@ -7,7 +7,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, is_builtin
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
-from tlaverify.models.modelcheck.warnings import outside_subscript
+from tlaverify.models.modelcheck.warnings import subscript_problem
 from tlaverify.models.systems.system import TransitionSystem
 
 _DETERMINATE_MODULES = ("Sequences", "FiniteSets")
@@ -28,9 +28,9 @@ def is_settled_by_exploration(exploration: Exploration, system: TransitionSystem
     # What keeps a proof from covering the model also keeps the model from covering the specification.
     if coverage.replaced or exploration.proof(check, ()).gap or exploration.problems():
         return False
-    if any(warning.severity != "note" for warning in exploration.warnings):  # such as a cut-off of Nat
-        return False
-    if outside_subscript(system) or model.instance.has_random_steps:
+    if any(w.severity != "note" and w.code != "weak-check" for w in exploration.warnings):
+        return False  # such as a cut-off of Nat
+    if subscript_problem(system) or model.instance.has_random_steps:
         return False
     assert check.formula is not None
     formulas = [system.specification, check.formula]

@@ -47,7 +47,7 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
-from tlaverify.models.systems.sizes import list_fixed_sizes
+from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 from tlaverify.search.answers.opening import open_exploration

@@ -32,8 +32,8 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Boolean, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.constants.sizes import list_bounded
 from tlaverify.models.states.constants.sorts import sorts_of
-from tlaverify.models.systems.sizes import list_bounded
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.search.infer.premises.guards import ConstantGuard, list_constant_guards
