@@ -4,7 +4,7 @@ It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of
 for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
 whether the part succeeded.  Run a model once, and then again without each part that succeeded.
 
-With ``--command inductive``, it records the rungs that ``verify inductive`` needs.
+With ``--command inductive``, it records the rungs and sweeps that ``verify inductive`` needs.
 
 A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``rung:`` and a name in ``LADDER``.
 ``ablation.md`` has the results.
@@ -21,14 +21,16 @@ from pathlib import Path
 from unittest.mock import patch
 
 from tlaverify.frontends.cli import start
-from tlaverify.search.engine.turns import get_seconds_spent
-from tlaverify.search.graph import attempts
-from tlaverify.search.graph.cells import CellKey, CellPlan
-from tlaverify.search.graph.prover import _Rounds
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.graph import attempts
+from tlaverify.induction.graph.cells import CellKey, CellPlan
+from tlaverify.induction.graph.prover import _Rounds
+from tlaverify.induction.problem.atoms import Atom
+from tlaverify.induction.table import ladder
+from tlaverify.induction.table.premises import PremiseSearch
+from tlaverify.models.traces.trace import Violated
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import SOURCES
-from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance import stages
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.sources import STAGES, Stage
@@ -66,6 +68,17 @@ class Recorder:
                 self.write(f"atoms:{source}", run.problem.name, 0.0, True)
         return result
 
+    def watch_row(self, row: attempts.Rung | ladder.Sweep) -> attempts.Rung | ladder.Sweep:
+        if isinstance(row, ladder.Sweep):
+            return replace(row, run=partial(self.run_sweep, row))
+        return replace(row, vary=partial(self.run_rung, row))
+
+    def run_sweep(self, sweep: ladder.Sweep, cells: PremiseSearch) -> None:
+        began, before = get_seconds_spent(), cells.list_open()
+        sweep.run(cells)
+        if before:
+            self.write(f"rung:{sweep.name}", "", get_seconds_spent() - began, cells.list_open() != before)
+
     def run_rung(self, rung: attempts.Rung, cell: attempts.OpenCell) -> Iterator[CellPlan]:
         """The prover resumes a rung only after a failure."""
         for plan in rung.vary(cell):
@@ -94,7 +107,7 @@ class Recorder:
 
 
 def main() -> None:
-    parts = [*(stage.name for stage in STAGES), *(f"rung:{rung.name}" for rung in attempts.LADDER)]
+    parts = [*(stage.name for stage in STAGES), *(f"rung:{rung.name}" for rung in ladder.LADDER)]
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
@@ -104,15 +117,11 @@ def main() -> None:
     flags = parser.parse_args()
     recorder = Recorder(flags.log)
     kept_stages = [stage for stage in STAGES if stage.name not in flags.without]
-    kept_rungs = [
-        replace(r, vary=partial(recorder.run_rung, r))
-        for r in attempts.LADDER
-        if f"rung:{r.name}" not in flags.without
-    ]
+    kept_rungs = [recorder.watch_row(r) for r in ladder.LADDER if f"rung:{r.name}" not in flags.without]
     with (
         patch.object(stages, "STAGES", kept_stages),
         patch.object(stages, "_run_stage", partial(recorder.run_stage, stages._run_stage)),
-        patch.object(attempts, "LADDER", kept_rungs),
+        patch.object(ladder, "LADDER", kept_rungs),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
         patch.object(_Rounds, "_record_proof", recorder.watch_proofs(_Rounds._record_proof)),
         patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),

@@ -28,6 +28,7 @@ from importlib import resources
 from pathlib import Path
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
@@ -35,7 +36,6 @@ from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
-from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import Options
 
 VIOLATIONS = {10: "ASSUME", 11: "deadlock", 12: "safety", 13: "liveness", 14: "assertion"}

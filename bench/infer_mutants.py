@@ -21,6 +21,7 @@ from typing import Any
 from named_problems import read_problem
 
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.problem.additions import open_module
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Kind, Level
@@ -31,7 +32,6 @@ from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.read import read_system
 from tlaverify.models.traces.trace import search_instance
-from tlaverify.search.infer.problem.additions import open_module
 
 DATA = Path(__file__).with_name("infer_bench.toml")
 VERIFY = Path(sys.executable).with_name("verify")

@@ -17,10 +17,10 @@ from pathlib import Path
 from infer_models import VERIFY, run_limited
 
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.configuration import read_configuration
-from tlaverify.search.answers.subject import Question, read_subject
 from tlaverify.search.properties.parts import Initially, Liveness, TemporalReader, Variables
 
 HALVES = ("work", "unseen")

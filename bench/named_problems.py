@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from tlaverify.induction.problem.additions import Additions
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_goal, make_problem
+from tlaverify.induction.question.subject import find_check
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.read import read_system
-from tlaverify.search.answers.subject import find_check
-from tlaverify.search.infer.problem.additions import Additions
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_goal, make_problem
 
 
 def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:

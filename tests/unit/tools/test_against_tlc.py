@@ -8,8 +8,8 @@ import pytest
 from against_tlc import Verdict, answer, compared, verdict_about_model
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.run import Listener, answer_question
-from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import Options
 
 MODULE = r"""---- MODULE M ----

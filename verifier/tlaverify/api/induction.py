@@ -7,15 +7,18 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module
+from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session.caching import open_caches
 from tlaverify.check.session.exits import Exit, refusal_exit
+from tlaverify.check.session.prove import CancellableProver, Prover
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.induction.question.subject import Question
+from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.run import check_candidate
+from tlaverify.induction.table.table import CellStatus, InductionTable, Inductiveness, LiveCells
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
-from tlaverify.search.answers.subject import Question
-from tlaverify.search.inductive.run import InductiveOptions, check_candidate
-from tlaverify.search.inductive.table import CellStatus, InductionTable, Inductiveness, LiveCells
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
@@ -115,6 +118,7 @@ def inductive(
         proof_file=proof_file,
         status=job.report,
         on_cells=on_cells,
+        prove_steps=_prove_steps,
     )
     if caches is not None:
         options = options if job.options.recheck else replace(options, cache=caches)
@@ -131,3 +135,10 @@ def inductive(
         if caches is not None:
             caches.outcomes.close()
     return InductiveResult(table, (*table.warnings, *warnings), table.interrupted)
+
+
+def _prove_steps(module: Snapshot, steps: Sequence[str], prover: Prover) -> dict[str, Draft] | None:
+    """The search of ``verify prove``.  Few tables need it, so it is loaded on first use."""
+    from tlaverify.search.proof_search.open_steps import prove_open_steps
+
+    return prove_open_steps(module, steps, prover)

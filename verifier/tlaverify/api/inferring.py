@@ -2,26 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
 from tlaverify.check.session.find_model import resources_of
-from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.prove import CancellableProver, Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
-from tlaverify.search.answers.subject import Question
-from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.options import REFUTER
 
 if TYPE_CHECKING:
-    from tlaverify.solvers.schedule.job import Goal
-    from tlaverify.solvers.schedule.result import Result
+    pass
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,14 +112,3 @@ def infer_question(
     except DiagnosticError as error:
         return InferResult(question, None, tuple(error.diagnostics))
     return InferResult(question, report, report.warnings)
-
-
-class CancellableProver(Prover):
-    """Turns the cancellation of its pool's token into a KeyboardInterrupt, which ends the inference."""
-
-    def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:
-        token = self.pool.token
-        for result in super().results((replace(goal, token=token) for goal in goals), options):
-            if token is not None and token.cancelled:
-                raise KeyboardInterrupt
-            yield result

@@ -12,7 +12,7 @@ from tlaverify.check.session.snapshot import warnings_of_all
 from tlaverify.check.session.transcript import CheckTable
 from tlaverify.check.session.translations import judge_staleness
 from tlaverify.report.answers.explored import explored_table
-from tlaverify.report.answers.table import model_rows
+from tlaverify.report.answers.rows import model_rows
 
 
 def report_model(result: ExploredModel, task: ModelTask, width: int) -> ModelReport:

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.files import definition_digests
+from tlaverify.check.session.prove import CancellableProver
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES

@@ -36,10 +36,10 @@ def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
     from tlaverify.check.session.find_model import find_model
     from tlaverify.check.session.workspace import Workspace
+    from tlaverify.induction.question.subject import list_state_predicates
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in
     from tlaverify.models.systems.read import read_system
-    from tlaverify.search.answers.subject import list_state_predicates
 
     path = shown_path(str(module.path))
     try:

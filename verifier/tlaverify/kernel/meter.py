@@ -3,7 +3,7 @@
 Each part counts its own elementary steps, and the meter converts them into *nominal seconds*.  It never reads
 a clock, so a budget ends at the same step on every machine.  ``bench/calibration.py`` measures the weights.
 
-The scheduler (``search/engine/turns.py``) sets an alarm on the meter.  Without one, counting has no effect.
+The scheduler (``engine/turns.py``) sets an alarm on the meter.  Without one, counting has no effect.
 A scheduled job must not charge inside ``work.at_most``: that limit belongs to the thread, so it would also
 apply to the job that runs during a pause.
 """

@@ -2,14 +2,11 @@
 
 Each subpackage imports only those listed before it:
 
-    engine        the scheduler, the budget and the checker of obligations (ADR 053)
     infer         lemmas that make a property inductive in small instances (ADR 033)
     proof_search  proofs of single goals: premise selection and goal splitting
-    graph         the conjuncts and cells of a model, their minimiser and their writer (ADR 071)
     invariance    the proof of an invariant for all values of the constants
     properties    step maps, rankings and proofs of temporal properties (ADR 044)
     answers       ``verify infer``: one answer for each check of a model (ADR 036)
-    inductive     ``verify inductive``: a table of conjuncts and actions (ADR 045)
     repair        ``verify repair``: edits of a module's text (ADR 039)
 
 A search reports a proof only if ``session.certificate`` finds that the final theorem is the question and

@@ -17,15 +17,15 @@ from named_problems import read_problem
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.problem.additions import open_module
+from tlaverify.induction.question.subject import Question
 from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.answer import Conclusion
 from tlaverify.search.answers.run import Listener, answer_question
-from tlaverify.search.answers.subject import Question
-from tlaverify.search.engine.checker import Checker
-from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.infer.problem.additions import open_module
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.stages import infer
 from tlaverify.solvers.schedule.options import Options

@@ -9,10 +9,10 @@ import pytest
 from random_models import write_model
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.models.modelcheck.results import Status
 from tlaverify.search.answers.run import InferOptions, answer_question
-from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import Options
 
 Folder = Any

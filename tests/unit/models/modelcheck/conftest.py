@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.answer import CheckAnswer
 from tlaverify.search.answers.run import InferOptions, answer_question
-from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import Options
 
 

@@ -11,11 +11,11 @@ from named_problems import read_problem
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.language.semantics.load import load_module
-from tlaverify.search.engine.checker import Checker
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import CellKey
-from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.solvers.schedule.options import Options

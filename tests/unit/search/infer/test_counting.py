@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.infer.problem.counting import eliminate_counting
 
 TOKEN = r"""---- MODULE Token ----
 EXTENDS FiniteSets, Naturals

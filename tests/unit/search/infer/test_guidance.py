@@ -10,6 +10,9 @@ from infer_orders import reordered
 from named_problems import read_goal, read_problem
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.problem.atoms import Atom
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import INDICES
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.bounds import StateBounds
@@ -20,9 +23,6 @@ from tlaverify.search.infer.grammar.conjuncts import propose_guards
 from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.learn.directed import find_violating_state
-from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import INDICES
 from tlaverify.search.infer.samples.sample import Sample
 
 TEXT = r"""---- MODULE Logs ----

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.problem.problem import Problem
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals

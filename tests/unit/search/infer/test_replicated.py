@@ -8,14 +8,15 @@ import pytest
 from named_problems import read_problem
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.evidence.instances import make_instance
+from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.kernel.meter import METER, Operation
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.cti.steps import list_parts_of_step
-from tlaverify.search.infer.grammar.families import guess_family_facts
 from tlaverify.search.infer.learn.strategy import STRATEGIES
-from tlaverify.search.infer.mining.walks import Walks, make_instance
 from tlaverify.search.infer.samples.instances import Instances
 
 MODULE = r"""---- MODULE Minutes ----
@@ -61,7 +62,9 @@ def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
     assert sample.complete
     assert lengths == set(range(sample.longest + 1))
     assert any(agreed for _, agreed in sample.states)  # pairs are no long sequences
-    facts = {show(fact) for found in guess_family_facts([sample]).values() for fact in found.values()}
+    facts = {
+        show(fact) for found in guess_family_facts([sample.instance]).values() for fact in found.values()
+    }
     assert r"\A Q, R \in Quorums(Server) : Q \cap R # {}" in facts
 
 

@@ -8,10 +8,10 @@ import pytest
 
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.premises.model_assumptions import generalise_constants
+from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.term import builtin
 from tlaverify.language.semantics.printing import show
-from tlaverify.search.answers.subject import Question, read_subject
-from tlaverify.search.infer.premises.model_assumptions import generalise_constants
 
 SUM = r"""VARIABLE x
 Init == x = 0

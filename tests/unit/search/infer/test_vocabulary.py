@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from tlaverify.induction.problem.types import find_typing
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Model
@@ -12,7 +13,6 @@ from tlaverify.search.infer.clauses.lemma import Guard
 from tlaverify.search.infer.grammar.from_types import propose_from_text
 from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
 from tlaverify.search.infer.grammar.sequences import propose_from_sequences
-from tlaverify.search.infer.problem.types import find_typing
 
 MODULE = r"""---- MODULE M ----
 EXTENDS FiniteSets, Naturals

@@ -15,8 +15,8 @@ from tlaverify import api
 from tlaverify.api.job import Job
 from tlaverify.api.proving import FoundProof
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.engine.turns import BudgetSpent
 from tlaverify.search.answers.ask import InvariantSearch
-from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.properties import certify
 from tlaverify.solvers.schedule.options import Options
 

@@ -6,11 +6,11 @@ import shlex
 from collections.abc import Sequence
 
 from tlaverify.api.induction import InductiveResult
+from tlaverify.induction.table.table import CellStatus
 from tlaverify.models.modelcheck.results import MODEL
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.report.inductive.json_types import as_suggestion, describe_table
 from tlaverify.report.inductive.words import next_step
-from tlaverify.search.inductive.table import CellStatus
 
 
 def inductive_document(result: InductiveResult, asked: Sequence[str], written: str | None = None) -> Document:

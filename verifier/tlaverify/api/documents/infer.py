@@ -9,12 +9,12 @@ from typing import Final
 from tlaverify.api.documents.models import configured_checks
 from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.results import ASSERTIONS, CheckKind, Status
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.search.answers.answer import Conclusion, InferReport
-from tlaverify.search.answers.subject import Question
 
 _EXITS: Final = {
     Conclusion.HOLDS: Exit.PROVED,

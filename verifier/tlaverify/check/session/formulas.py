@@ -30,8 +30,10 @@ def extend_module(
     begins: dict[int, str] = {}
     for flag, head, formula in given:
         if (shown := formula.encode("utf-8", "replace").decode()) != formula:
-            raise DiagnosticError([Diagnostic("usage", f"{flag} {shown}: the formula is not UTF-8 text")])
-        begins[len(lines) + 1] = f"{flag} {formula}"
+            raise DiagnosticError(
+                [Diagnostic("usage", f"{flag} {shown.lstrip()}: the formula is not UTF-8 text")]
+            )
+        begins[len(lines) + 1] = f"{flag} {formula.lstrip()}"
         lines += [head, *(f"  {line}" for line in formula.split("\n"))]
     text = "\n".join([*lines, "===="])
     wider = workspace.change(path, text, (path.parent, *roots))

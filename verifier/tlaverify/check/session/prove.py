@@ -12,6 +12,7 @@ obligation.  Its result says nothing about the original.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.solvers.schedule.cancel import Cancellation
@@ -65,3 +66,14 @@ class Prover:
 
         results = dict(self.results((Goal(o) for o in obligations), options))
         return [results[number].proved for number in range(len(results))]
+
+
+class CancellableProver(Prover):
+    """Turns the cancellation of its pool's token into a KeyboardInterrupt, which ends a search."""
+
+    def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:
+        token = self.pool.token
+        for result in super().results((replace(goal, token=token) for goal in goals), options):
+            if token is not None and token.cancelled:
+                raise KeyboardInterrupt
+            yield result

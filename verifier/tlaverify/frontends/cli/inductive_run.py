@@ -22,10 +22,10 @@ from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.reports import write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import check_module_file
+from tlaverify.induction.table.earlier_proof import find_lost_claim
+from tlaverify.induction.table.table import InvarianceClaim, LiveCells
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
-from tlaverify.search.inductive.earlier_proof import find_lost_claim
-from tlaverify.search.inductive.table import InvarianceClaim, LiveCells
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.inductive_flags import InductiveFlags

@@ -25,6 +25,7 @@ from tlaverify.frontends.cli.infer_write import prepare_proofs, proof_file, writ
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Apply
 from tlaverify.models.modelcheck.results import Status
@@ -33,7 +34,6 @@ from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.run import InferOptions
-from tlaverify.search.answers.subject import Question
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer_flags import InferFlags

@@ -9,16 +9,18 @@ from typing import Final
 from tlaverify.api.documents.infer import infer_command
 from tlaverify.api.documents.models import configured_checks
 from tlaverify.frontends.cli.console import MAX_REMARKS, Console
+from tlaverify.induction.engine.turns import get_share_left
+from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.results import Check, CheckKind
-from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
+from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.coverage import action_rows, coverage_lines
-from tlaverify.report.answers.table import row_lines, success_line, summary, table_lines
+from tlaverify.report.answers.rows import row_lines
+from tlaverify.report.answers.table import success_line, summary, table_lines
+from tlaverify.report.answers.violations import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.search.answers.run import Listener
-from tlaverify.search.answers.subject import Question
-from tlaverify.search.engine.turns import get_share_left
 
 _NO_WRAPPING: Final = 1_000
 _NOTICE_DELAY: Final = SECOND

@@ -16,6 +16,7 @@ from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.reports import ENDINGS, PICTURE, formats_of, write_report
 from tlaverify.frontends.cli.transcripts import circumstances
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.modelcheck.results import CheckKind
@@ -28,7 +29,6 @@ from tlaverify.report.formats import document
 from tlaverify.report.junit import checks_junit
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Synthesised
 
 

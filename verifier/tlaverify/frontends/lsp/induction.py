@@ -29,8 +29,8 @@ def candidates_at(state: ModuleState, line: int) -> Iterator[tuple[str, ...]]:
     name = next((u.name for u in units if u.span.line <= line <= u.span.end_line), "")
     if not isinstance(entry := module.exports.get(name), Defined):
         return
-    from tlaverify.search.answers.subject import list_state_predicates
-    from tlaverify.search.infer.problem.types import extract_typing, find_typing
+    from tlaverify.induction.problem.types import extract_typing, find_typing
+    from tlaverify.induction.question.subject import list_state_predicates
 
     if name in list_state_predicates(module):
         yield (name,)

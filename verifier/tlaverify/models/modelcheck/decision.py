@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass, replace
 
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.models.modelcheck.results import Check, Finding, Status
+from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,3 +59,36 @@ def contradiction(check: Check) -> Diagnostic:
         f"{check.name} is both proved and violated, and nothing in the model explains that",
         hints=("this is a bug in tlaverify; please report it with the module and its configuration",),
     )
+
+
+@dataclass(frozen=True, slots=True)
+class ModelAnswer:
+    """What is known about one check of a model.
+
+    finding       what the states have shown: those of the TLC model, or else those of a small instance.
+    proof         what a proof is worth for the model; None without one.
+    initial_only  whether the check is a state predicate under PROPERTY.
+    """
+
+    check: Check
+    finding: Finding
+    _: KW_ONLY
+    proof: Proof | None = None
+    initial_only: bool = False
+
+    @property
+    def violation(self) -> Violation | None:
+        return self.finding.violation
+
+    @property
+    def decision(self) -> Decision:
+        """A violation in a small instance counts like one in the model."""
+        finding, violation = self.finding, self.violation
+        if finding.status is not Status.VIOLATED and violation is not None:
+            status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
+            finding = replace(finding, status=status, violation=violation)
+        return decide(finding, self.proof)
+
+    @property
+    def status(self) -> Status:
+        return self.decision.status

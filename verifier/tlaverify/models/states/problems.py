@@ -89,3 +89,18 @@ class NotExplored(DiagnosticError):
         self.place = place
         self.hints = hints
         self.fault = fault
+
+
+UNDEFINED: Final = (
+    TypeError,
+    KeyError,
+    IndexError,
+    NotImplementedError,
+    AttributeError,
+    ValueError,
+    ArithmeticError,
+    RecursionError,
+    Unlisted,
+    NotExplored,
+)
+"""The exceptions for a formula without a value in a state."""

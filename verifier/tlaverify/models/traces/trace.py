@@ -176,3 +176,11 @@ def chosen_values(instance: Instance) -> dict[str, str]:
             if isinstance(value, Model):
                 out.setdefault(value.name, symbol.name)
     return out
+
+
+class Violated(Exception):
+    """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it."""
+
+    def __init__(self, trace: Trace) -> None:
+        super().__init__()
+        self.trace = trace

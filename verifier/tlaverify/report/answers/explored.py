@@ -9,13 +9,13 @@ from tlaverify.check.ledger.coverage import CheckOutcome
 from tlaverify.check.session.transcript import CheckRow, CheckTable
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.kernel.words import plural
+from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.modelcheck.warnings import is_about_initial_states
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.report.answers.answer_text import violation_lines
 from tlaverify.report.answers.coverage import action_rows
-from tlaverify.report.answers.table import explored_summary
-from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.report.answers.rows import explored_summary
+from tlaverify.report.answers.violations import violation_lines
 
 _EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
     "proved": "holds",
@@ -40,7 +40,7 @@ def explored_table(
 
 def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRow:
     check, finding = outcome.check, outcome.finding
-    answer = CheckAnswer(check, finding, initial_only=is_about_initial_states(check, system))
+    answer = ModelAnswer(check, finding, initial_only=is_about_initial_states(check, system))
     status, text = finding.status, explored_summary(answer)
     if outcome.theorem is not None:
         status, text = Status.PROVED, f"proved by {outcome.theorem.id}; {text}"
@@ -64,4 +64,4 @@ def trace_text(check: Check, finding: Finding, width: int) -> str:
     if (witness := finding.witness) is not None:
         headline = f"{check.name} is reached after {plural(len(witness.actions), 'step')}"
         return "\n".join([headline, *path_lines(witness, "initial state", width)])
-    return "" if finding.violation is None else "\n".join(violation_lines(CheckAnswer(check, finding), width))
+    return "" if finding.violation is None else "\n".join(violation_lines(ModelAnswer(check, finding), width))

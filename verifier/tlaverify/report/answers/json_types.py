@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from tlaverify.check.session.transcript import ActionRow
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -21,7 +22,6 @@ from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import (
     Falsified,

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
 

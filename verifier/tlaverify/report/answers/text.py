@@ -9,6 +9,8 @@ from typing import Final
 from tlaverify.check.session.consistency import fact_label
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
+from tlaverify.induction.premises.model_assumptions import list_instantiated_assumptions
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
@@ -16,8 +18,6 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.sizes import describe_sizes
-from tlaverify.search.infer.premises.model_assumptions import list_instantiated_assumptions
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import (
     Falsified,
     Inconclusive,

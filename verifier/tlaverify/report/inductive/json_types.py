@@ -9,12 +9,12 @@ from typing import Any
 from tlaverify.explain.render.itf import itf_states, itf_value
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import trace_itf
+from tlaverify.induction.table.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.report.document import Suggestion
 from tlaverify.report.inductive import words
 from tlaverify.report.serialise import JsonObject
-from tlaverify.search.answers.answer import CheckAnswer
-from tlaverify.search.inductive.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +129,7 @@ def as_suggestion(step: words.NextStep) -> Suggestion:
     return Suggestion(step.advice, step.command or None)
 
 
-def _describe_trace(violated: CheckAnswer | None) -> TraceJson | None:
+def _describe_trace(violated: ModelAnswer | None) -> TraceJson | None:
     if violated is None or (violation := violated.violation) is None:
         return None
     return TraceJson(

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.explain.render.picture import picture_of
+from tlaverify.induction.table.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.diagnostics import render_diagnostic
 from tlaverify.report.html.behaviour import behaviour_picture
@@ -13,7 +14,6 @@ from tlaverify.report.html.frame import whole_page
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge, sign
 from tlaverify.report.inductive import words
-from tlaverify.search.inductive.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
 
 _WIDTH: Final = 96
 _MAX_UPRIGHT_COLUMNS: Final = 9

@@ -6,8 +6,7 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.report.inductive import words
-from tlaverify.search.inductive.table import (
+from tlaverify.induction.table.table import (
     NOT_REACHED,
     Cell,
     CellStatus,
@@ -15,6 +14,7 @@ from tlaverify.search.inductive.table import (
     InductionTable,
     LiveCells,
 )
+from tlaverify.report.inductive import words
 
 _WORDS: Final = {CellStatus.PROVED: "ok", CellStatus.COUNTEREXAMPLE: "CTI", CellStatus.UNKNOWN: "?"}
 _LEGEND: Final = "ok: proved   CTI: counterexample to induction   ?: unknown"

@@ -10,12 +10,12 @@ from pathlib import Path
 
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
-from tlaverify.report.answers.answer_text import violation_lines
+from tlaverify.induction.graph.prover import UNREADABLE
+from tlaverify.induction.table.lemmas import split_lemma
+from tlaverify.induction.table.table import NOT_REACHED, Cell, CellStatus, InductionTable, Inductiveness
+from tlaverify.models.modelcheck.decision import ModelAnswer
+from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.sizes import describe_sizes
-from tlaverify.search.answers.answer import CheckAnswer
-from tlaverify.search.graph.prover import UNREADABLE
-from tlaverify.search.inductive.lemmas import split_lemma
-from tlaverify.search.inductive.table import NOT_REACHED, Cell, CellStatus, InductionTable, Inductiveness
 
 
 @dataclass(frozen=True, slots=True)
@@ -223,6 +223,6 @@ def cell_details(cell: Cell, width: int) -> Iterator[str]:
     yield from lines[lines.index("") :] if "" in lines else ()
 
 
-def violation_details(violated: CheckAnswer, width: int) -> list[str]:
+def violation_details(violated: ModelAnswer, width: int) -> list[str]:
     """The headline and the trace of a formula that is false in a reachable state."""
     return list(violation_lines(violated, width))

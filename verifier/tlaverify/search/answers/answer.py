@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
+from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
-from tlaverify.models.modelcheck.decision import Decision, Proof, decide
-from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status, Violation
-from tlaverify.search.answers.subject import Question, Subject
+from tlaverify.models.modelcheck.decision import ModelAnswer
+from tlaverify.models.modelcheck.results import CheckKind, Status, Violation
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
-    from tlaverify.search.infer.problem.problem import Problem
+    from tlaverify.induction.problem.problem import Problem
     from tlaverify.search.invariance.checked import Checked
     from tlaverify.search.invariance.outcome import Inference
     from tlaverify.search.properties.outcome import PropertyOutcome
@@ -69,23 +69,16 @@ class ProofAttempt:
 
 
 @dataclass(frozen=True, slots=True)
-class CheckAnswer:
-    """The answer to one check.
+class CheckAnswer(ModelAnswer):
+    """The answer to one check, with the search for its proof.
 
-    finding   what the states have shown: those of the TLC model, or else those of a small instance.
     attempt   the search for a proof; None if there was none.
     selected  whether the answer counts for the report's verdict.
-    proof     what the attempt's proof is worth for the model; None without one.
-    initial_only  whether the check is a state predicate under PROPERTY.
     exhaustive  whether the model is the only one of the specification, and the check is true in all of it.
     """
 
-    check: Check
-    finding: Finding
     attempt: ProofAttempt | None = None
     selected: bool = True
-    proof: Proof | None = None
-    initial_only: bool = False
     exhaustive: bool = False
 
     @property
@@ -93,19 +86,6 @@ class CheckAnswer:
         """The behaviour that violates the check, if possible a certain one of the TLC model."""
         both = (self.finding.violation, self.attempt.violation if self.attempt else None)
         return max((v for v in both if v is not None), key=lambda v: v.certain, default=None)
-
-    @property
-    def decision(self) -> Decision:
-        """A violation in a small instance counts like one in the model."""
-        finding, violation = self.finding, self.violation
-        if finding.status is not Status.VIOLATED and violation is not None:
-            status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
-            finding = replace(finding, status=status, violation=violation)
-        return decide(finding, self.proof)
-
-    @property
-    def status(self) -> Status:
-        return self.decision.status
 
     @property
     def is_settled_by_exploration(self) -> bool:

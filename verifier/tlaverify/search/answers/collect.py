@@ -15,20 +15,20 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import renamed_text, renamed_unit
+from tlaverify.induction.graph.cells import CellProof, deduplicate
+from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
+from tlaverify.induction.graph.minimise import check_edits
+from tlaverify.induction.graph.names import name_lemma
+from tlaverify.induction.graph.nesting import nest_quantifiers
+from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.writer import list_words
+from tlaverify.induction.problem.simplify import NUMBERS, simplify_lemma
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.graph.cells import CellProof, deduplicate
-from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
-from tlaverify.search.graph.minimise import check_edits
-from tlaverify.search.graph.names import name_lemma
-from tlaverify.search.graph.nesting import nest_quantifiers
-from tlaverify.search.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
-from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import list_words
-from tlaverify.search.infer.clauses.simplify import NUMBERS, simplify_lemma
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.proof.module import build_abbreviated_proof

@@ -8,6 +8,8 @@ from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
+from tlaverify.induction.engine.turns import limit_seconds
+from tlaverify.induction.premises.constants import Strength
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.modelcheck.instances import check_small_instances
@@ -17,8 +19,6 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
-from tlaverify.search.engine.turns import limit_seconds
-from tlaverify.search.infer.premises.constants import Strength
 from tlaverify.search.invariance.outcome import Falsified
 from tlaverify.search.properties.outcome import PropertyOutcome
 
@@ -45,11 +45,13 @@ def narrow_attempt(
     The strongest assumptions are tried first, because most open invariants stay open even with those.
     A proof that needs an order or fixed values is only noted in the failed attempt: it may hide a bug.
     """
-    harmless = search.constants.propose(Strength.CHOICE)
+    harmless = search.context.constants.propose(Strength.CHOICE)
     strongest = Strength.VALUE if with_values else Strength.ORDER
     best, tried = failed, []
     for strength in (strongest, Strength.ORDER, Strength.CHOICE):
-        assumed = tuple(f for f in search.constants.propose(strength) if f not in search.assumptions)
+        assumed = tuple(
+            f for f in search.context.constants.propose(strength) if f not in search.context.assumptions
+        )
         if not assumed or assumed in tried:
             continue
         tried.append(assumed)
@@ -70,7 +72,7 @@ def offer_order(
     budget: float,
 ) -> ProofAttempt:
     """Add to a violation with other constants the order under which the property is proved, if it is."""
-    constants, attempt = search.constants, refuted
+    constants, attempt = search.context.constants, refuted
     assumed: tuple[Term, ...] = ()
     with limit_seconds(budget * _SECONDS):
         while attempt.violation is not None:
@@ -87,7 +89,7 @@ def refute_in_other_order(
     search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
 ) -> ProofAttempt:
     """Explore a small instance for each way to reverse the order of two of the model's numbers."""
-    system = search.assume_model()[0]
+    system = search.context.assume_model()[0]
     examples = system.examples if isinstance(system, SystemWithExamples) else {}
     numbers = {constant: value for constant, value in examples.items() if isinstance(value, int)}
     switches = {constant: value for constant, value in examples.items() if isinstance(value, Boolean | str)}

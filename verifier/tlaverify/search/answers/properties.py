@@ -8,6 +8,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, note_progress, pause
+from tlaverify.induction.premises.consistency import require_consistent
+from tlaverify.induction.premises.constants import Strength
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.premises.model_assumptions import locate_instantiated_assumptions
+from tlaverify.induction.problem.problem import NotSearched, Problem
+from tlaverify.induction.question.context import NO_GOAL
+from tlaverify.induction.question.goals import SafetyGoal
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Term, conjunction, ref
@@ -16,15 +24,8 @@ from tlaverify.models.modelcheck.results import Check, Finding, Status, Violatio
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
-from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, explain_refusal
-from tlaverify.search.engine.turns import BudgetSpent, Cost, note_progress, pause
-from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.premises.consistency import require_consistent
-from tlaverify.search.infer.premises.constants import Strength
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.infer.premises.model_assumptions import locate_instantiated_assumptions
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal
+from tlaverify.search.answers.ask import InvariantSearch, explain_refusal
+from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import list_open_premises
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
@@ -113,10 +114,12 @@ class PropertySearch:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
-            problem = self.invariants.make_problem(NO_GOAL, self.invariants.assumptions)
-            if require_consistent(problem, self.invariants.prover):  # the proof might be vacuous
+            problem = self.invariants.make_problem(NO_GOAL, self.invariants.context.assumptions)
+            if require_consistent(problem, self.invariants.context.prover):  # the proof might be vacuous
                 return None
-            if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
+            if (
+                found := prove_as_theorem(problem, self._formula, self.invariants.context.trials)
+            ) is not None:
                 checked, unused = found
                 stated = tuple(problem.list_assumptions(unused))
                 return self._answer(
@@ -129,7 +132,9 @@ class PropertySearch:
         checked = found.checked
         assert checked is not None
         assumed = [formula for _, formula in attempt.assumptions]
-        objection = self.invariants.find_objection(self._formula, assumed, checked.module, checked.results)
+        objection = self.invariants.context.find_objection(
+            self._formula, assumed, checked.module, checked.results
+        )
         attempt = replace(attempt, temporal=found)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
@@ -143,8 +148,8 @@ class PropertySearch:
         return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
 
     def _make_reducer(self, assumed: tuple[Term, ...]) -> Reducer:
-        problem = self.invariants.make_problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
-        self.invariants.status("exploring small instances")
+        problem = self.invariants.make_problem(NO_GOAL, (*self.invariants.context.assumptions, *assumed))
+        self.invariants.context.status("exploring small instances")
         graphs: list[StateGraph] = []
         with suppress(NotExplored):  # the prover may not need them
             graphs = explore_small_graphs(problem.system)
@@ -169,7 +174,7 @@ class PropertySearch:
         reducer, mapped, attempt = self._make_reducer(assumed), True, ProofAttempt()
         self._so_far = ProofAttempt(temporal=PropertyOutcome(spent=self.budget))
         for _ in range(_MAX_ROUNDS):
-            self.invariants.status("reducing the property to premises")
+            self.invariants.context.status("reducing the property to premises")
             reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
             parts = tuple(filter(None, reduced.values()))
             unranked = next((part for part, found in reduced.items() if found is None), None)
@@ -177,7 +182,9 @@ class PropertySearch:
                 self._find_violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
             )
             if violation is not None and self._true_in_model:
-                more = self.invariants.constants.exclude(violation.trace.instance.constants, Strength.CHOICE)
+                more = self.invariants.context.constants.exclude(
+                    violation.trace.instance.constants, Strength.CHOICE
+                )
                 if not {*more} <= {*assumed}:
                     reducer = self._make_reducer(assumed := (*assumed, *more))
                     continue
@@ -212,7 +219,7 @@ class PropertySearch:
         steps = [step for part in parts for step in part.steps]
         conjectures = reducer.guess_holders() if any(r.ranking for r in parts) else ()
         if _counts_sets(parts):
-            finite = self.invariants.constants.propose_finiteness()
+            finite = self.invariants.context.constants.propose_finiteness()
             assumed += tuple(formula for formula in finite if formula not in reducer.system.assumed)
         problem, outcome = self.invariants.search(
             SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
@@ -247,12 +254,12 @@ class PropertySearch:
         """Derive the property from its premises."""
         finite = _list_finite_constants(parts, reducer)
         system, unused = problem.system, outcome.unused_assumptions
-        given = self.invariants.constants.admit(finite)
+        given = self.invariants.context.constants.admit(finite)
         assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
         self.progress("deriving the property from its premises")
         note_progress()  # all premises are proved, so the verdict is near
-        model = self.invariants.subject.model
+        model = self.invariants.context.subject.model
         plan, checked = check_property(
             PropertyPlan(
                 self._formula,
@@ -263,7 +270,7 @@ class PropertySearch:
                 exact=exact,
                 origin=model.name if model else "",
             ),
-            self.invariants.checker,
+            self.invariants.context.trials,
         )
         stated = list(problem.list_assumptions(unused))
         places = locate_instantiated_assumptions(system.module)

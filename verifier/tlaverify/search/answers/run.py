@@ -15,6 +15,19 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.engine.turns import (
+    BudgetSpent,
+    Cost,
+    ScheduledJob,
+    Scheduler,
+    get_seconds_spent,
+    limit_seconds,
+    note_progress,
+    pause,
+)
+from tlaverify.induction.question.opening import open_exploration
+from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+from tlaverify.induction.question.subject import Question, Subject, read_subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term, builtin
@@ -50,19 +63,6 @@ from tlaverify.models.modelcheck.warnings import is_about_initial_states, outsid
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.exhaustive import is_settled_by_exploration
-from tlaverify.search.answers.opening import open_exploration
-from tlaverify.search.answers.pacing import PacedExploration, has_assertions
-from tlaverify.search.answers.subject import Question, Subject, read_subject
-from tlaverify.search.engine.turns import (
-    BudgetSpent,
-    Cost,
-    ScheduledJob,
-    Scheduler,
-    get_seconds_spent,
-    limit_seconds,
-    note_progress,
-    pause,
-)
 
 if TYPE_CHECKING:
     from tlaverify.search.answers.ask import InvariantSearch
@@ -186,19 +186,7 @@ def answer_question(
     """
     options, workspace = options or InferOptions(), workspace or Workspace()
     subject = read_subject(question, workspace, options.roots)
-    return answer_subject(question, subject, workspace, prover, options, listener=listener or Listener())
-
-
-def answer_subject(
-    question: Question,
-    subject: Subject,
-    workspace: Workspace,
-    prover: Prover,
-    options: InferOptions,
-    listener: Listener,
-) -> InferReport:
-    """Like ``answer_question``, for a subject that has been read. Its checks need not be the question's."""
-    return _Session(question, subject, workspace, prover, options, listener=listener).report()
+    return _Session(question, subject, workspace, prover, options, listener=listener or Listener()).report()
 
 
 class _Refuted(BaseException):
@@ -272,7 +260,7 @@ class _Session:
         self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
-            self._warn(self._search.constants.offer_withheld())
+            self._warn(self._search.context.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
         if may_pass and not only_named:
             self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
@@ -381,10 +369,11 @@ class _Session:
 
     @cached_property
     def _search(self) -> InvariantSearch:
+        from tlaverify.induction.question.context import QuestionContext
         from tlaverify.search.answers.ask import InvariantSearch
 
         options, listener = self._options, self._listener
-        return InvariantSearch(
+        context = QuestionContext(
             self._question,
             self._subject,
             self._workspace,
@@ -392,13 +381,16 @@ class _Session:
             options.roots,
             proof_file=options.proof_file,
             status=listener.status,
+            cache=options.cache,
+            with_switches=not self._question.assumed,
+        )
+        return InvariantSearch(
+            context,
             explored=self._list_explored_states,
             is_costly=lambda: (
                 self._exploration is not None and (self._paced.is_costly or not self._paced.spent)
             ),
             partial=options.partial,
-            cache=options.cache,
-            with_switches=not self._question.assumed,
         )
 
     def _list_explored_states(self) -> list[dict[Symbol, Value]] | None:
@@ -482,12 +474,14 @@ class _Session:
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
                 # Each instance of a large model takes seconds, and many goals have walked such instances.
-                is_covered = self._search.assumes_switches and self._search.has_walked_unusual_constants
+                is_covered = (
+                    self._search.context.assumes_switches and self._search.has_walked_unusual_constants
+                )
                 if failed.violation is None and (failed.temporal or (failed.problem and not is_covered)):
                     failed = refute_in_other_order(self._search, check, failed, budget)
                 if failed.violation is not None:
                     self._record(check, offer_order(self._search, failed, again, budget))
-                elif check.kind is CheckKind.INVARIANT and not self._search.assumes_switches:
+                elif check.kind is CheckKind.INVARIANT and not self._search.context.assumes_switches:
                     self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
@@ -639,7 +633,7 @@ class _Session:
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._max_states)
         (finding,) = check_small_instances(
-            self._search.get_system(), [check], max(limit, _STATES_BEFORE_NAMED_PROOFS)
+            self._search.context.get_system(), [check], max(limit, _STATES_BEFORE_NAMED_PROOFS)
         )
         if self._subject.model is None:
             self._small[check] = finding

@@ -13,6 +13,9 @@ from tlaverify.check.proofs.inline import as_one_proof
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.engine.turns import ScheduledJob, Scheduler
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.subject import Question, Subject, find_check
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
@@ -26,8 +29,6 @@ from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
-from tlaverify.search.answers.subject import Question, Subject, find_check
-from tlaverify.search.engine.turns import ScheduledJob, Scheduler
 from tlaverify.search.properties.proof.module import build_property_proof
 
 _BUDGET_SHARE: Final = 0.25
@@ -72,7 +73,7 @@ def prove_property(
             return None
         if quick and (check.kind is not CheckKind.INVARIANT or len(program.main.theorems) > _FEW_THEOREMS):
             return None
-        invariants = InvariantSearch(
+        context = QuestionContext(
             question=Question(path),
             subject=Subject(program, system, None, (check,)),
             workspace=workspace,
@@ -80,8 +81,8 @@ def prove_property(
             roots=tuple(roots),
             proof_file=None,
             status=on_status,
-            quick=quick,
         )
+        invariants = InvariantSearch(context, quick=quick)
         budget = prover.options.budget
         if check.kind is CheckKind.INVARIANT:
             search = partial(

@@ -4,13 +4,11 @@ The algorithm is counterexample-guided: get a counterexample to induction (CTI) 
 clause that excludes it and holds in the sampled states, and repeat. ``invariance`` then writes and checks a
 proof, so nothing in this package is trusted. Each subpackage imports only those listed before it:
 
-    problem   the system, the property and the type invariant
     samples   reachable states of small instances
     clauses   lemmas: universally quantified clauses
     grammar   the atoms of the clauses
     cti       counterexamples to induction, from a SAT solver
     learn     the synthesis loop and its learners
-    premises  type invariants and assumptions about the constants
     mining    lemmas from random walks, without circuits (ADR 055)
 
 ``strategies.toml`` configures the search.

@@ -6,12 +6,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Kind, Term, conjunction, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.models.traces.trace import Violated
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, has_cti
@@ -19,9 +22,6 @@ from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.question import SafetyGoal, choose_typing, make_problem
-from tlaverify.search.infer.samples.instances import Violated
 
 _MAX_WORK_SHARE: Final = 0.2
 """Share of the work that ``verify infer`` would do.  The other strategies need time, too."""

@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import Final, Protocol
 
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 
 

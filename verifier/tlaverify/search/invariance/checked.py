@@ -9,15 +9,14 @@ from typing import Final
 from tlaverify.check.proofs.draft import Draft, StepsProof
 from tlaverify.check.proofs.module import ProofModule
 from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.induction.engine.effort import ALL_PASSES, Effort
+from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, UNREADABLE
+from tlaverify.induction.graph.trials import CellTrials, list_obligations
+from tlaverify.induction.problem.problem import NotSearched
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.search.engine.effort import ALL_PASSES, Effort
-from tlaverify.search.graph.open_steps import MAX_OPEN_STEPS
-from tlaverify.search.graph.prover import UNREADABLE
-from tlaverify.search.graph.trials import CellTrials, list_obligations
-from tlaverify.search.infer.cti.refusal import NotSearched
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.solvers.schedule.result import Result, result_for
 

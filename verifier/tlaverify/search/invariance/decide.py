@@ -7,23 +7,23 @@ from contextlib import closing
 from dataclasses import replace
 from typing import TypeVar
 
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
+from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import NotSearched, Problem
+from tlaverify.induction.problem.types import build_typing
+from tlaverify.induction.table.ladder import make_cell_prover
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.builder import CellBuilder
-from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan
-from tlaverify.search.graph.graph import ProofGraph, Role
-from tlaverify.search.graph.prover import CellProver
-from tlaverify.search.infer.cti.refusal import NotSearched
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import build_typing
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised, is_open
 from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.proof_search.open_steps import prove_open_steps
 
 T = TypeVar("T")
 
@@ -86,7 +86,9 @@ def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
         case Aim.ENTRY | Aim.REPORT:
             return None
         case Aim.SEARCH:
-            return next((key for key in keys if not proof.prover.search_cell(proof, key)), None)
+            return next(
+                (key for key in keys if not proof.prover.search_cell(proof, key, prove_open_steps)), None
+            )
         case Aim.TRIAL_WITHOUT_TYPES:
             keys = [key for key in keys if key.conjunct != proof.types.name]
         case Aim.IMPLICATION:
@@ -125,7 +127,9 @@ def _find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term],
     if column > INIT:  # an action seldom breaks a fact about variables that it leaves alone
         assigned = get_dependencies(system).assigned[system.actions[column - 1].closed]
         likely = [fact for fact in facts if assigned & {*variables_in(fact, system.definitions)}] or likely
-    prover = CellProver(model.prover.trials)  # no proof should reuse these plans, which cite all assumptions
+    prover = make_cell_prover(
+        model.prover.trials
+    )  # no proof should reuse these plans, which cite all assumptions
     for suspects in (likely, facts):
         keys = {fact: CellKey(parts[fact].name, column) for fact in suspects}
         graph.plans.update(dict.fromkeys(keys.values(), plan))

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Set
 from typing import Final, TypeAlias
 
+from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
+from tlaverify.induction.graph.outline import THEOREMS
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.question.goals import make_goal
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.graph.graph import Conjunct, ProofGraph, Role
-from tlaverify.search.graph.outline import THEOREMS
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.written import make_lemma
-from tlaverify.search.infer.problem.fresh_names import pick_unused_name
-from tlaverify.search.infer.question import make_goal
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""

@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
+from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import Trace, breaking_step
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI
-from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.invariance.apart import Apart, tell_apart
 
 _MAX_STATES: Final = 5_000

@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
+from tlaverify.induction.graph.graph import Conjunct
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.graph.graph import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.sentence import write_sentence
 from tlaverify.search.infer.learn.reasons import TYPES, Reason
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.apart import Apart
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.open_step import OpenStep

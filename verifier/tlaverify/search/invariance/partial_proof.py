@@ -8,10 +8,10 @@ from functools import cache
 
 from tlaverify.check.proofs.draft import OpenLeaf, replaced
 from tlaverify.check.proofs.rename import numbered
+from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY
+from tlaverify.induction.graph.attempts import Depth
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
-from tlaverify.search.engine.effort import ALL_PASSES_BRIEFLY
-from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import InvariantProof

@@ -8,22 +8,22 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
+from tlaverify.induction.graph.names import name_lemma
+from tlaverify.induction.graph.scope import AT_MOST_ONE
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.simplify import simplify_lemma
+from tlaverify.induction.problem.types import build_typing
+from tlaverify.induction.table.ladder import make_cell_prover
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term
-from tlaverify.search.graph.builder import CellBuilder
-from tlaverify.search.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
-from tlaverify.search.graph.graph import Conjunct, GraphRow, ProofGraph, Role
-from tlaverify.search.graph.names import name_lemma
-from tlaverify.search.graph.prover import CellProver
-from tlaverify.search.graph.scope import AT_MOST_ONE
-from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.infer.clauses.lemma import Lemma
-from tlaverify.search.infer.clauses.simplify import simplify_lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import build_typing
 from tlaverify.search.invariance.model_graph import Condition, ModelGraph
 
 
@@ -154,7 +154,7 @@ class GraphView:
     def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
         self.whole: Final = whole or ModelGraph(problem.system)
         self.whole.taken.update(problem.system.module.scope.names)
-        self.prover: Final = CellProver(trials)
+        self.prover: Final = make_cell_prover(trials)
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
         self.lemmas: Final[list[Lemma]] = []

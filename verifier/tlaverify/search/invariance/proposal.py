@@ -12,12 +12,12 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import TypeAlias, TypeVar
 
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import CellKey
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.reasons import Reason
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
 

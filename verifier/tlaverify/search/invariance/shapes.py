@@ -11,16 +11,16 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
+from tlaverify.induction.engine.turns import pause_if_due, suspend_checkpoints
+from tlaverify.induction.evidence.splicing import TRIES
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import Typing, build_typing
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
-from tlaverify.search.engine.turns import pause_if_due, suspend_checkpoints
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.paths import Path
-from tlaverify.search.infer.mining.selection import TRIES
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, build_typing
 from tlaverify.search.invariance.candidates import propose_types, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import Typing, build_typing, extract_typing
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.infer.problem.fresh_names import pick_unused_name
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing, build_typing, extract_typing
 from tlaverify.search.invariance.candidates import CandidateChains, propose_types, select_inductive
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals

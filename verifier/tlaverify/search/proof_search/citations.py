@@ -12,12 +12,12 @@ from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.divide import is_divisible
 from tlaverify.search.proof_search.facts import Citable, collect_symbols, select_relevant
 from tlaverify.search.proof_search.premise_selection import (

@@ -8,14 +8,14 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
+from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.engine.effort import Effort
-from tlaverify.search.engine.minimiser import ShrinkingLeaf, bisect, minimise
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import list_assumed_terms

@@ -10,6 +10,7 @@ from typing import Final, TypeAlias
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.spelling import Spelling
 from tlaverify.explain.citations.additions import definitions_around, with_additions, worth_expanding
+from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import conjuncts
@@ -18,7 +19,6 @@ from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_built
 from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.engine.effort import Effort
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants

@@ -10,10 +10,10 @@ from typing import Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
-from tlaverify.search.engine.checker import Checker
-from tlaverify.search.engine.effort import Effort
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import probing

@@ -11,11 +11,11 @@ from tlaverify.check.session.contexts import contradictory_steps
 from tlaverify.check.session.project import SelectedModule
 from tlaverify.check.session.prove import Prover
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations
+from tlaverify.induction.engine.checker import Checker
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import is_temporal_encoding
 from tlaverify.language.syntax.source import Source
-from tlaverify.search.engine.checker import Checker
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 

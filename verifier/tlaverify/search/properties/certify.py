@@ -9,15 +9,15 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import OBVIOUS
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.induction.engine.effort import ALL_PASSES, FIRST_PASSES, Effort
+from tlaverify.induction.engine.turns import BudgetSpent, note_progress
+from tlaverify.induction.graph.trials import CellTrials, is_cut_short
+from tlaverify.induction.graph.writer import list_words
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
-from tlaverify.search.engine.effort import ALL_PASSES, FIRST_PASSES, Effort
-from tlaverify.search.engine.turns import BudgetSpent, note_progress
-from tlaverify.search.graph.open_steps import prove_open_steps
-from tlaverify.search.graph.trials import CellTrials, is_cut_short
-from tlaverify.search.graph.writer import list_words
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.invariance.checked import Checked, check_module
 from tlaverify.search.invariance.proof import GraphView
+from tlaverify.search.proof_search.open_steps import prove_open_steps
 from tlaverify.search.properties.proof.module import PropertyPlan, build_property_proof
 from tlaverify.search.properties.proof.writer import ProofWriter
 from tlaverify.solvers.schedule.result import Result

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from tlaverify.induction.problem.choices import choose_extremum
 from tlaverify.kernel.binders import bind, lambda_
 from tlaverify.kernel.mentions import mentions_next, reached, variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
@@ -28,7 +29,6 @@ from tlaverify.kernel.term import (
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-from tlaverify.search.infer.grammar.choices import choose_extremum
 from tlaverify.search.properties.enabling import eliminate_enabled
 from tlaverify.search.properties.graphs import StateGraph, StepTable
 from tlaverify.search.properties.parts import (

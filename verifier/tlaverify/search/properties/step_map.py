@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from itertools import islice, product
 from typing import Final, NamedTuple
 
+from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.binders import fresh_like
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import CONNECTIVES, RELATIONS
@@ -33,7 +34,6 @@ from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.actions import actions_of
 from tlaverify.models.systems.system import Action, TransitionSystem
-from tlaverify.search.infer.grammar.walk import walk
 from tlaverify.search.properties.graphs import StateGraph, Values
 from tlaverify.search.properties.parts import TRUE, for_all, for_some, implies
 

@@ -14,23 +14,23 @@ from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.check.session.certificate import Conjecture, certify_module, mismatch
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.graph.attempts import MOST_PASSES
+from tlaverify.induction.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
+from tlaverify.induction.graph.counting import cite_counting_lemmas
+from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.guards import use_common_guard
+from tlaverify.induction.graph.minimise import drop_unreached_definitions, minimise_steps
+from tlaverify.induction.graph.outline import Outline
+from tlaverify.induction.graph.reasons import explain_lemmas
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.writer import write_proof
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.answers.answer import InferReport, ProofAttempt
 from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
-from tlaverify.search.engine.checker import Checker
-from tlaverify.search.graph.attempts import MOST_PASSES
-from tlaverify.search.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
-from tlaverify.search.graph.counting import cite_counting_lemmas
-from tlaverify.search.graph.graph import ProofGraph
-from tlaverify.search.graph.guards import use_common_guard
-from tlaverify.search.graph.minimise import drop_unreached_definitions, minimise_steps
-from tlaverify.search.graph.outline import Outline
-from tlaverify.search.graph.reasons import explain_lemmas
-from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.graph.writer import write_proof
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions

@@ -383,8 +383,8 @@ class _ModuleRepairer:
 
         final  whether it is a property, and no lemma.  If so, a violation raises _False.
         """
+        from tlaverify.induction.question.subject import Question
         from tlaverify.search.answers.run import InferOptions, Listener, answer_question
-        from tlaverify.search.answers.subject import Question
 
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
         text = self._extend_own_model(text)

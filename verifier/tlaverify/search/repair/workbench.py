@@ -14,13 +14,13 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import covers
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.engine.effort import FIRST_PASSES
+from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.outline import step_names
-from tlaverify.search.engine.checker import Checker
-from tlaverify.search.engine.effort import FIRST_PASSES
-from tlaverify.search.graph.trials import CellTrials
 from tlaverify.search.repair.statements import Provable, list_substeps
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER

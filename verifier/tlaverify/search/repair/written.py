@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
 
+from tlaverify.induction.graph.graph import ProofGraph, Role
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import InferReport, ProofAttempt
-from tlaverify.search.graph.graph import ProofGraph, Role
 from tlaverify.search.invariance.outcome import ProofSummary, Synthesised, UsedLemma
 from tlaverify.search.repair.generate import GeneratedModule, find_theorem
 from tlaverify.search.repair.protected import digest

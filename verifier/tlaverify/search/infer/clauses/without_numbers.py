@@ -7,6 +7,7 @@ is trusted.
 
 from collections.abc import Callable
 
+from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
@@ -23,7 +24,6 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.search.infer.clauses.statement import build_implication
-from tlaverify.search.infer.problem.types import INDICES
 
 _Clause = tuple[list[Term], list[Term]]
 """Premises, and conclusions of which one follows from them."""

@@ -15,12 +15,12 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
+from tlaverify.induction.problem.definedness import Definedness
+from tlaverify.induction.problem.dependencies import find_assigned_variable
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.problem.definedness import Definedness
-from tlaverify.search.infer.problem.dependencies import find_assigned_variable
 
 _MAX_CASES: Final = 20_000
 """Each combination of values is grounded separately, so more would not fit into a circuit."""

@@ -14,6 +14,8 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.show import explicit
@@ -26,8 +28,6 @@ from tlaverify.search.infer.cti.actions import ActionGrounder, GroundAction
 from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.cti.sat import SatSolver
 from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, list_parts_of_step
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 from tlaverify.solvers.minimal import minimal
 

@@ -7,23 +7,19 @@ from typing import Final
 
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.induction.problem.problem import NotSearched, Problem
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.evaluate.work import OutOfFuel
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample
 
 TOO_LARGE: Final = (TooLarge, OutOfFuel, OverflowError, RecursionError, MemoryError)
 """The exceptions for a step formula that is too large."""
 
 _NARROWER: Final = "name a type invariant with fewer values: --types TypeOK"
-
-
-class NotSearched(DiagnosticError):
-    """The specification was read, but the search for an invariant cannot begin."""
 
 
 def build_refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:

@@ -10,8 +10,8 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import UNDEFINED
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.samples.columns import UNDEFINED
 
 Values = Mapping[Symbol, Any]
 """The values of bound variables."""

@@ -14,16 +14,16 @@ from contextlib import suppress
 from itertools import product
 from typing import Final
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import forall, fresh
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Bound, Num, Str, Term, builtin, conjunction, disjunction, is_builtin, ref
 from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.fresh_names import pick_unused_name
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.samples.sample import Sample
 
 _MAX_SHAPES: Final = 60

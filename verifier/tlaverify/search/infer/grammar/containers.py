@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.search.infer.grammar.from_types import describe_part
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _MAX_EXCEPTIONS: Final = 2
 """With more values such as None, a membership is shorter than the inequalities."""

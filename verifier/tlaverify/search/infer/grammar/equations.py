@@ -18,6 +18,11 @@ from itertools import combinations
 from math import gcd, lcm
 from typing import Any, Final
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.counting import counts_state
+from tlaverify.induction.problem.finiteness import CARDINALITY, find_cardinality, find_finite_sets, is_finite
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import bind, open_bind, placeholder
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
@@ -26,7 +31,6 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Num,
     Str,
     Symbol,
@@ -36,18 +40,11 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.from_types import propose_from_types
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 from tlaverify.search.infer.samples.sample import Sample
 
-_COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
 _UNCOUNTED_SETS: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
 _STATES_PER_SAMPLE: Final = 400
 """Ten times as many rows as terms leave few equations that hold by chance."""
@@ -96,7 +93,7 @@ def propose_equations(
     count = find_cardinality(system)
     sets: list[Template] = []
     if count is not None:
-        finite = None if counts_state(goal, system.definitions) else _find_finite_sets(system)
+        finite = None if counts_state(goal, system.definitions) else find_finite_sets(system)
         sets += _count_satisfying(count, propose_from_types(system, types), structure, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in (*numbers, *lengths) for b in p.parameters)]):
         own = _Parameter(sort)
@@ -131,32 +128,6 @@ class _Parameter:
                 yield substitute(formula.term, {formula.parameters[0].symbol: ref(self.symbol)})
 
 
-def find_cardinality(system: TransitionSystem) -> Symbol | None:
-    """The symbol of FiniteSets!Cardinality, or None if the module gives the name another meaning."""
-    entry = system.module.scope.lookup(_COUNT.name)
-    if entry is None or (isinstance(entry, Defined) and entry.definition.symbol == _COUNT):
-        return _COUNT
-    return None
-
-
-def _find_finite_sets(system: TransitionSystem) -> frozenset[Term]:
-    """The sets that are assumed to be finite."""
-    parts = (t for s in system.assumed for t in subterms(s))
-    return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
-
-
-def is_known_finite(sort: Term, system: TransitionSystem) -> bool:
-    """Whether the set is finite by its form or by an assumption."""
-    return _is_finite(sort, _find_finite_sets(system), TypeStructure(system.definitions))
-
-
-def _is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> bool:
-    whole = unfold_head(sort, structure.definitions)
-    if is_builtin(whole, "\\cup"):
-        return all(_is_finite(part, finite, structure) for part in whole.args)
-    return sort in finite or whole in finite or is_builtin_of(whole, ("..", "{}"))
-
-
 def _count_satisfying(
     count: Symbol, formulas: Iterable[Template], structure: TypeStructure, finite: frozenset[Term] | None
 ) -> Iterator[Template]:
@@ -175,7 +146,7 @@ def _count_satisfying(
             sort = element.domain
             if sort is None or any(is_builtin(structure.unfold(sort), s) for s in _UNCOUNTED_SETS):
                 continue
-            if finite is None or _is_finite(sort, finite, structure):
+            if finite is None or is_finite(sort, finite, structure):
                 these: Term = bind(Binder.FILTER, (element,), term)
                 if is_builtin(term, "\\in") and term.args[0] == ref(element.symbol):
                     these = these if element.symbol in term.args[1].free else term.args[1]
@@ -227,7 +198,7 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
     others: list[tuple[Term, int]] = []
     labels: dict[tuple[Bound, Term, int], list[Term]] = {}
     for term, factor in sides:
-        counted = term.args[0] if isinstance(term, Apply) and term.op == _COUNT else None
+        counted = term.args[0] if isinstance(term, Apply) and term.op == CARDINALITY else None
         if isinstance(counted, Bind):
             (bound,), body = open_bind(counted, lambda _: placeholder("x0"))
             if is_builtin(body, "=") and isinstance(body.args[1], Str):
@@ -236,7 +207,7 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
         others.append((term, factor))
     for (bound, subject, factor), own in labels.items():
         body = builtin("\\in", subject, builtin("{}", *own)) if own[1:] else builtin("=", subject, own[0])
-        others.append((Apply(_COUNT, (bind(Binder.FILTER, (bound,), body),)), factor))
+        others.append((Apply(CARDINALITY, (bind(Binder.FILTER, (bound,), body),)), factor))
     return others
 
 

@@ -7,6 +7,9 @@ from contextlib import suppress
 from itertools import combinations_with_replacement
 from typing import Final
 
+from tlaverify.induction.problem.atoms import Template, read_off
+from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, subterms
@@ -27,9 +30,6 @@ from tlaverify.language.semantics.unfold import CannotUnfold, without_let
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.members import Members
 from tlaverify.search.infer.grammar.variants import insert_parameters, insert_parts
-from tlaverify.search.infer.grammar.walk import walk
-from tlaverify.search.infer.problem.atoms import Template, read_off
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")
 

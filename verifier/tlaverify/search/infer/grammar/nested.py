@@ -8,15 +8,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from tlaverify.induction.problem.atoms import Template, read_off
+from tlaverify.induction.problem.definedness import ALWAYS, state_own_condition
+from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.walk import Domains, walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.from_types import describe_part
 from tlaverify.search.infer.grammar.variants import find_type
-from tlaverify.search.infer.grammar.walk import Domains, walk
-from tlaverify.search.infer.problem.atoms import Template, read_off
-from tlaverify.search.infer.problem.definedness import ALWAYS, state_own_condition
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
 def propose_definedness(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:

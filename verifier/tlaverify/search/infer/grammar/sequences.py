@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 _NATURAL: Final = builtin("Nat")
 

@@ -6,25 +6,21 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Final, TypeAlias
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.families import find_declared_families, find_families, propose_quorum_members
+from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar import containers, from_types, nested, tiers
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
 from tlaverify.search.infer.grammar.equations import propose_equations
-from tlaverify.search.infer.grammar.families import (
-    find_declared_families,
-    find_families,
-    propose_quorum_members,
-)
 from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
 from tlaverify.search.infer.grammar.sequences import propose_common_elements, propose_from_sequences
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.grammar.variants import insert_numerals
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.type_structure import TypeStructure
-from tlaverify.search.infer.problem.types import INDICES
 from tlaverify.search.infer.samples.instances import Instances
 from tlaverify.search.infer.samples.sample import Sample
 

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.sorts import Env, Sort, Sorts
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import INDICES
 
 
 class _Unifier(Sorts):

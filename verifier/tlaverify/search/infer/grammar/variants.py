@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, is_builtin_of
-from tlaverify.search.infer.problem.atoms import Template
-from tlaverify.search.infer.problem.type_structure import TypeStructure
 
 
 def insert_parameters(

@@ -7,13 +7,13 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
+from tlaverify.induction.problem.atoms import Atom, Template, normalise
+from tlaverify.induction.problem.definedness import Definedness
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.states.explore import State
-from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.infer.problem.atoms import Atom, Template, normalise
-from tlaverify.search.infer.problem.definedness import Definedness
-from tlaverify.search.infer.samples.columns import UNDEFINED, Columns
+from tlaverify.models.states.problems import UNDEFINED, NotExplored
+from tlaverify.search.infer.samples.columns import Columns
 from tlaverify.search.infer.samples.sample import Sample
 
 _ALONE: Final = 99

@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, build_refusal
@@ -14,7 +15,6 @@ from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import GrammarContext
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import Instances
 from tlaverify.search.infer.samples.sample import Sample
 

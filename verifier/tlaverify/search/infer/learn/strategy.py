@@ -9,15 +9,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
+from tlaverify.induction.problem.families import find_families
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.states.constants import small_instances
-from tlaverify.search.infer.grammar.families import find_families
 from tlaverify.search.infer.grammar.grammar import GrammarRules
 from tlaverify.search.infer.grammar.sequences import propose_from_sequences
 from tlaverify.search.infer.learn.learner import Learner
 from tlaverify.search.infer.learn.set_cover import SetCover
 from tlaverify.search.infer.learn.sorcar import Sorcar
 from tlaverify.search.infer.learn.unsat_cores import UnsatCores
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import SEARCH_STATES, Instances
 from tlaverify.search.infer.samples.sample import Sample
 

@@ -11,6 +11,9 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.induction.problem.counting import counts_state
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import conjunction
@@ -34,9 +37,6 @@ from tlaverify.search.infer.learn.proof_graph import (
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
 from tlaverify.search.infer.learn.written import list_written_lemmas
-from tlaverify.search.infer.problem.counting import counts_state
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample
 
 _PRUNE_FROM: Final = 6

@@ -19,6 +19,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.states.explore import State
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.literals import (
     Column,
     LiteralSet,
@@ -30,7 +31,6 @@ from tlaverify.search.infer.mining.literals import (
     sample_rows,
 )
 from tlaverify.search.infer.mining.paths import close
-from tlaverify.search.infer.mining.walks import Walks
 
 _ROWS: Final = 700
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""

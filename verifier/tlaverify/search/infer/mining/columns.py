@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
+from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.binders import bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Binder, Str, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.values import Boolean, Model, Value
-from tlaverify.search.infer.grammar.equations import find_cardinality, is_known_finite
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.literals import Column, Scope, compute_column, sample_rows
 from tlaverify.search.infer.mining.paths import Path
-from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.problem.sites import Site
 
 _ROWS: Final = 400
 """Enough to refute most accidents.  A conjecture is tested in all states before it is used."""

@@ -15,6 +15,9 @@ from functools import cached_property, partial, reduce
 from itertools import combinations, permutations, product
 from typing import Final, NamedTuple
 
+from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.binders import exists, forall
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
@@ -34,16 +37,13 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar.choices import find_choices
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.grammar.equations import list_constant_sides, solve_equations, write_equation
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.columns import TermColumns
 from tlaverify.search.infer.mining.literals import MinedComparison
 from tlaverify.search.infer.mining.paths import Path, Paths, close
-from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.mining.written_terms import list_written_terms
-from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.sites import Site
 
 _MAX_VARIABLES: Final = 3
 """A scope has a row for each binding, and their number grows exponentially with the variables."""

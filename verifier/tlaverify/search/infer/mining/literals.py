@@ -31,9 +31,9 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import Boolean, Value
 from tlaverify.models.states.explore import State
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.paths import Paths
-from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.mining.written_terms import list_written_terms
 
 Scope: TypeAlias = tuple[Bound, ...]

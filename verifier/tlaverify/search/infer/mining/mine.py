@@ -7,19 +7,20 @@ from functools import cached_property
 from itertools import chain, islice, product
 from typing import Final
 
+from tlaverify.induction.evidence.splicing import Spliced, Splicer
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.mining.clauses import ClauseMiner
 from tlaverify.search.infer.mining.conjectures import Conjectures
 from tlaverify.search.infer.mining.counters import sum_counters
 from tlaverify.search.infer.mining.literals import LiteralSet
 from tlaverify.search.infer.mining.paths import Paths
-from tlaverify.search.infer.mining.splicing import Spliced, Splicer
 from tlaverify.search.infer.mining.strengthening import guess_stronger_forms
-from tlaverify.search.infer.mining.walks import Walks, list_numerals
+from tlaverify.search.infer.mining.walks import list_numerals
 
 QUICK_SHARE: Final = 0.3
 """Of the miner's walks.  With these, the conjectures cost less than the start of a learner."""

@@ -10,6 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from tlaverify.induction.premises.types_from_states import ConstantSets, Seen, infer_type
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.types import widen
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -26,10 +29,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
-from tlaverify.search.infer.mining.walks import Walks
-from tlaverify.search.infer.premises.types_from_states import ConstantSets, Seen, infer_type
-from tlaverify.search.infer.problem.fresh_names import pick_unused_name
-from tlaverify.search.infer.problem.types import widen
+from tlaverify.models.traces.walks import Walks
 
 _MAX_DEPTH: Final = 5
 """Enough for a field of a message in a queue between two nodes.  Each level multiplies the paths."""

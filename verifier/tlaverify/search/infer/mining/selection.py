@@ -6,22 +6,17 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import chain, cycle, islice
 from typing import Final
 
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.evidence.splicing import TRIES, Spliced
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import Apply, Symbol, Term, ref
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import get_seconds_spent
 from tlaverify.search.infer.mining.mine import GROUP, Mine, split_universal, spread
-from tlaverify.search.infer.mining.splicing import Spliced
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.infer.problem.counting import list_counted_sets
-from tlaverify.search.infer.problem.dependencies import get_dependencies
 
-TRIES: Final = 600
-"""The states that are spliced for each new conjunct.
-
-With fewer, the slower prover must find the rare counterexamples.
-"""
 _RETRIES: Final = 5 * TRIES
 _QUICK_RETRIES: Final = 2 * TRIES
 """After a failure of the prover, the counterexample is one that ``TRIES`` states have missed.

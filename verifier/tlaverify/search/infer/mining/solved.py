@@ -8,12 +8,13 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.explain.refute import QUICK
+from tlaverify.induction.evidence.instances import make_instance
+from tlaverify.induction.evidence.splicing import Spliced
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.verification_conditions import consecution
-from tlaverify.search.infer.mining.splicing import Spliced
-from tlaverify.search.infer.mining.walks import FAILURES, Walks, make_instance
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.models.traces.walks import FAILURES, Walks
 from tlaverify.solvers.incremental import Open
 
 _SCOPES: Final = (QUICK[0], QUICK[-2])

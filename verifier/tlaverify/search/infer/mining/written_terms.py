@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from tlaverify.induction.problem.walk import Domains, walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Apply, Bound, Level, Term, builtin, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.grammar.units import TermUnits
-from tlaverify.search.infer.grammar.walk import Domains, walk
 from tlaverify.search.infer.mining.paths import Paths
 
 _MAX_NODES: Final = 9

@@ -15,17 +15,16 @@ from math import prod
 from operator import itemgetter
 from typing import Any, Final, TypeVar
 
+from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
-from tlaverify.models.evaluate.values import Unlisted
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.problem.atoms import Atom
 
 Elements = tuple[Any, ...]
 Bits = tuple[int, int]
@@ -43,19 +42,6 @@ _MAX_SET_ELEMENTS: Final = 32
 
 The body is evaluated once for each possible element.
 """
-UNDEFINED: Final = (
-    TypeError,
-    KeyError,
-    IndexError,
-    NotImplementedError,
-    AttributeError,
-    ValueError,
-    ArithmeticError,
-    RecursionError,
-    Unlisted,
-    NotExplored,
-)
-"""The exceptions for a formula without a value in a state."""
 
 
 def _conjoin(left: Bits, right: Bits) -> Bits:

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
@@ -24,8 +25,7 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread, walks
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.models.traces.trace import Trace, TraceSearch, search_instance
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.models.traces.trace import Trace, TraceSearch, Violated, search_instance
 from tlaverify.search.infer.samples.sample import Sample
 
 _MAX_ELEMENTS: Final = 3
@@ -57,14 +57,6 @@ The small ones then probably disable some action.
 """
 _ANY_LENGTH: Final = 1_000_000
 """Stands for no limit."""
-
-
-class Violated(Exception):
-    """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it."""
-
-    def __init__(self, trace: Trace) -> None:
-        super().__init__()
-        self.trace = trace
 
 
 @dataclass(frozen=True, slots=True)

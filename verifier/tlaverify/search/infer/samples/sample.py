@@ -8,15 +8,15 @@ from math import prod
 from operator import itemgetter
 from typing import Any, Final
 
+from tlaverify.induction.problem.atoms import Atom
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Symbol, Term, is_builtin_of
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.infer.problem.atoms import Atom
-from tlaverify.search.infer.samples.columns import UNDEFINED, Columns, append_columns
+from tlaverify.models.states.problems import UNDEFINED, NotExplored
+from tlaverify.search.infer.samples.columns import Columns, append_columns
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""

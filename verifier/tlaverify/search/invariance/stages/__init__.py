@@ -13,15 +13,15 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, pause
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.premises.assumptions import require_instance, suggest_assumptions
+from tlaverify.induction.premises.consistency import require_consistent
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
-from tlaverify.search.graph.trials import CellTrials
-from tlaverify.search.infer.premises.assumptions import require_instance, suggest_assumptions
-from tlaverify.search.infer.premises.consistency import require_consistent
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.samples.instances import Violated
+from tlaverify.models.traces.trace import Violated
 from tlaverify.search.invariance.apart import tell_apart_from_reachable
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised

@@ -6,20 +6,20 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.problem import Problem, widen_types
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.search.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.facts.operators import find_uses
-from tlaverify.search.infer.grammar.choices import find_choices
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.problem import Problem, widen_types
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.mined import MinedLemmas, has_own_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun

@@ -8,25 +8,22 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
+from tlaverify.induction.evidence.instances import gather_evidence
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.cells import INIT, NEXT
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Level, Symbol, Term, conjunction
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import BudgetSpent, Cost, limit_seconds, pause
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import INIT, NEXT
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.mining.solved import solve_counterexample
-from tlaverify.search.infer.mining.walks import (
-    Walks,
-    gather_evidence,
-    walk_larger_instances,
-    walk_to_numerals,
-)
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.mining.walks import walk_larger_instances, walk_to_numerals
 from tlaverify.search.invariance.candidates import propose_lemmas, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.shapes import Shapes

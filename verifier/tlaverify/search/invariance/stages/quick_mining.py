@@ -6,15 +6,15 @@ from collections.abc import Iterable
 from functools import partial
 from typing import Final
 
+from tlaverify.induction.engine.turns import Cost, pause, suspend_checkpoints
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.folds import find_folds
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Symbol, Term
-from tlaverify.search.engine.turns import Cost, pause, suspend_checkpoints
-from tlaverify.search.graph.attempts import Depth
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.mining.walks import walk_corner_cases, walk_larger_instances
-from tlaverify.search.infer.problem.folds import find_folds
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.mined import (
     MinedLemmas,

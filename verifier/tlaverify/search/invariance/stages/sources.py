@@ -7,9 +7,9 @@ from dataclasses import KW_ONLY, dataclass
 from functools import partial
 from typing import Final, TypeAlias
 
-from tlaverify.search.engine.turns import Cost, pause
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.conjectured import (

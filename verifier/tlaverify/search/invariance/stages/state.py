@@ -7,25 +7,26 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
+from tlaverify.induction.evidence.instances import gather_evidence
+from tlaverify.induction.graph.facts.helpers import find_large_helpers, is_large
+from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.premises.types_from_states import read_typing
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.graph.facts.helpers import find_large_helpers, is_large
-from tlaverify.search.graph.facts.operators import find_uses
-from tlaverify.search.graph.trials import CellTrials
+from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_written_predicates
 from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
-from tlaverify.search.infer.mining.walks import Walks, gather_evidence
-from tlaverify.search.infer.premises.types_from_states import read_typing
-from tlaverify.search.infer.problem.folds import find_folds
-from tlaverify.search.infer.problem.problem import Problem
-from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.shapes import Shapes

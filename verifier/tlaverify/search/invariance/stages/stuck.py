@@ -5,14 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.engine.turns import suspend_checkpoints
+from tlaverify.induction.evidence.splicing import TRIES, Splicer
+from tlaverify.induction.graph.cells import INIT, NEXT
+from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import breaking_step
-from tlaverify.search.engine.turns import suspend_checkpoints
-from tlaverify.search.graph.cells import INIT, NEXT
-from tlaverify.search.infer.mining.selection import TRIES
-from tlaverify.search.infer.mining.splicing import Splicer
-from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.invariance.apart import tell_apart
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import Inconclusive

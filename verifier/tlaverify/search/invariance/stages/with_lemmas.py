@@ -10,27 +10,25 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.premises.assumptions import refute_without_assumptions
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
+from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
+from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.traces.trace import Trace, search_instance
-from tlaverify.search.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
-from tlaverify.search.graph.attempts import Depth
+from tlaverify.models.traces.trace import Trace, Violated, search_instance
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.clauses.without_numbers import make_readable
-from tlaverify.search.infer.cti.refusal import NotSearched
-from tlaverify.search.infer.grammar.families import guess_family_facts, guess_family_operator_facts
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, split_by_action
 from tlaverify.search.infer.learn.reasons import find_reasons
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
-from tlaverify.search.infer.premises.assumptions import refute_without_assumptions
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem, widen_types
-from tlaverify.search.infer.problem.types import Typing
-from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
@@ -217,9 +215,10 @@ def propose_learned(
     """Learn an invariant, and propose it for the whole system.  Returns the failure, if it matters."""
     strategy = synthesis.strategy
     samples = [oracle.sample for oracle in synthesis.oracles]
-    families = guess_family_operator_facts(samples, synthesis.problem.typing.types)
+    instances = [sample.instance for sample in samples]
+    families = guess_family_operator_facts(instances, synthesis.problem.typing.types)
     if strategy.quorum_facts:
-        families |= guess_family_facts(samples)
+        families |= guess_family_facts(instances)
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
     # If instances have many states, the tests in further ones take longer than the prover's other passes.
     depth = Depth.PATIENT if all(sample.complete for sample in samples) else Depth.THOROUGH

@@ -7,22 +7,22 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.cells import INIT, CellKey
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
+from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.engine.turns import Cost, pause
-from tlaverify.search.graph.attempts import Depth
-from tlaverify.search.graph.cells import INIT, CellKey
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
-from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
+from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.learn.proof_graph import has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
-from tlaverify.search.infer.problem.dependencies import get_dependencies
-from tlaverify.search.infer.problem.problem import Problem, widen_types
-from tlaverify.search.infer.problem.types import Typing, extract_typing
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun

@@ -16,10 +16,10 @@ from tlaverify.check.proofs.draft import ByProof, Draft, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.spelling import instance_of
+from tlaverify.induction.problem.simplify import drop_implied
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts, map_children, subterms
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, conjunction, is_builtin
-from tlaverify.search.infer.clauses.simplify import drop_implied
 from tlaverify.search.properties.proof.titles import find_subject
 from tlaverify.search.properties.ranking.rules import Measure, Position, Ranking
 

@@ -9,9 +9,9 @@ from typing import Final
 from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.spelling import as_operand
+from tlaverify.induction.graph.assumption_units import name_assumption, write_added_assumption
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
-from tlaverify.search.graph.assumption_units import name_assumption, write_added_assumption
 from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.properties.parts import TRUE, Always, Initially
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.induction.problem.nouns import take_first_words, to_camel_case
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Kind, Level, Term
-from tlaverify.search.infer.clauses.nouns import take_first_words, to_camel_case
 from tlaverify.search.properties.parts import FALSE, TRUE, Always, Initially, Liveness, PropertyPart
 from tlaverify.search.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
 from tlaverify.search.properties.reduction import Reduced

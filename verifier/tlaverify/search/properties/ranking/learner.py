@@ -14,13 +14,13 @@ from graphlib import TopologicalSorter
 from itertools import chain
 from typing import Final, NamedTuple, TypeVar
 
+from tlaverify.induction.problem.atoms import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-from tlaverify.search.infer.problem.atoms import Template
 from tlaverify.search.properties.enabling import eliminate_enabled, extract_guard
 from tlaverify.search.properties.graphs import StepTable
 from tlaverify.search.properties.parts import TRUE, FairAction, Liveness, for_some, prime

@@ -14,10 +14,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
-from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.properties.parts import FALSE, TRUE, FairAction, for_all, for_some, implies, prime
 from tlaverify.search.properties.vocabulary import ELEMENT
 

@@ -1,0 +1,12 @@
+"""Check an inductive invariant.  Nothing here is trusted: the final proof is checked and certified (ADR 037).
+
+Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports only those listed before it:
+
+    engine    the scheduler, the budget and the checker of obligations (ADR 053)
+    problem   a system with a property and a type invariant, and what can be read from their text
+    evidence  reachable and nearly reachable states, in which guesses are tested
+    premises  type invariants and assumptions about the constants
+    graph     the conjuncts and cells of a model, their prover and their writer (ADR 071)
+    question  what the user asks about, and the check that a proof answers it
+    table     ``verify inductive``: the ladder, and a table of conjuncts and actions (ADR 045)
+"""

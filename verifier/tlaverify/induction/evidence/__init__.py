@@ -1,0 +1,1 @@
+"""States in which to test a guess: reachable ones (``instances``), and some near them (``splicing``)."""

@@ -1,0 +1,23 @@
+"""The proof graph of a model: its conjuncts, and the cells that prove them (ADR 071, 076).
+
+Nothing here is trusted: the text that the writer returns is checked and certified.
+
+    cells         a step of an induction as data, and its text
+    graph         the conjuncts, their cells, and what each depends on
+    outline       the assumptions and theorems around the induction
+    scope         the definitions, assumptions and auxiliary theorems that a step can name
+    sizes         the first choice of theorems about finite sets
+    builder       the step for the plan of a cell
+    attempts      other plans for a cell that has failed
+    prover        ``prove_cells``, which climbs the ladder
+    writer        the module for a graph and an outline
+    trials        the obligations of a text, and their results
+    minimise      the premises and citations that each step needs
+    reasons       which action needs each lemma
+    consequences  the conjuncts that others imply
+    guards        lemmas under the condition that other lemmas have
+    counting      lemmas about cardinalities that tlapm can instantiate
+    nesting       quantifiers in the form that tlapm can instantiate
+    names         the names of lemmas
+    facts/        the auxiliary theorems that cells cite
+"""

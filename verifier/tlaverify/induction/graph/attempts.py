@@ -1,0 +1,171 @@
+"""Other plans for a cell whose suggested plan has failed.  ``table/ladder.py`` puts them in order."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import IntEnum, auto
+from functools import cached_property
+from typing import Final
+
+from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.facts.helpers import is_large
+from tlaverify.induction.graph.facts.library_facts import list_triggered_facts
+from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
+from tlaverify.induction.graph.scope import AT_MOST_ONE
+from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.problem.counting import eliminate_counting
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import conjunction
+from tlaverify.solvers.schedule.result import HORIZONS
+
+_ACTION_FACTOR: Final = 1.5
+"""A single action gets more than a row, because it cannot be split if it fails."""
+_LONGER_FACTOR: Final = 4.75
+"""Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
+_UNTYPED: Final = Effort("", 0.1, ("untyped",))
+_HORIZONS: Final = Effort("", 0.95, HORIZONS)
+"""These passes have small budgets, so they get nearly all."""
+MOST_PASSES: Final = Effort("", 0.3)
+"""A failure with this effort takes about one turn of a search."""
+
+
+class Depth(IntEnum):
+    """How far a cell climbs.  The likelier it is true, the more a failure may cost."""
+
+    GLANCE = auto()
+    """The first passes with the suggested citations.  No row is split."""
+    BRIEF = auto()
+    """Other citations, in tenths of a second each."""
+    PATIENT = auto()
+    """More time and more premises for the first passes."""
+    THOROUGH = auto()
+    """All passes, in about a second each."""
+    FULL = auto()
+    """The whole budget, and a search for a counterexample."""
+
+
+@dataclass(frozen=True)
+class OpenCell:
+    """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources."""
+
+    builder: CellBuilder
+    key: CellKey
+    plan: CellPlan
+    is_cut_short: bool
+
+    @cached_property
+    def quorum_facts(self) -> int:
+        """The number of theorems that the plan cites about one family of quorums."""
+        if not self.plan.quorums:
+            return 0
+        families = self.builder.scope.find_families(self.builder.list_terms(self.key, self.plan))
+        return max((len(self.builder.graph.families[family]) for family in families), default=0)
+
+    @cached_property
+    def needs_instances(self) -> bool:
+        builder = self.builder
+        terms = builder.list_terms(self.key, self.plan)
+        used = symbols_in(conjunction(terms), builder.problem.system.definitions)
+        return builder.sizes.occur_in(terms) or any(helper in used for helper in builder.scope.large_helpers)
+
+    @property
+    def is_large_row(self) -> bool:
+        """Whether the cell encodes many actions.  It is split if its proof matters."""
+        return self.builder.can_split(self.key) and is_large(self.builder.problem.system)
+
+    def with_all_premises(self) -> CellPlan:
+        if self.key.column == INIT or self.plan.implied:
+            return self.plan
+        return replace(self.plan, premises=deduplicate((*self.plan.premises, *self.builder.graph.conjuncts)))
+
+
+def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
+    """The pass for cardinalities takes five times as long as the plain one, so most cells begin without."""
+    if builder.sizes.concern(key.conjunct):
+        return FIRST_PASSES
+    return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
+
+
+def toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
+    facts, system = cell.plan.facts, cell.builder.problem.system
+    if OPERATORS in facts:
+        yield replace(cell.plan, facts=tuple(fact for fact in facts if fact != OPERATORS))
+    elif cell.is_large_row:
+        return  # all actions together have too many uses
+    elif any(find_uses(term, system) for term in cell.builder.list_terms(cell.key, cell.plan)):
+        yield replace(cell.plan, facts=(*facts, OPERATORS))
+
+
+def encode_choices_without_types(cell: OpenCell) -> Iterator[CellPlan]:
+    terms = cell.builder.list_terms(cell.key, cell.plan)
+    if not cell.is_large_row and any(find_choices((term,), cell.builder.problem.system) for term in terms):
+        yield replace(cell.plan, facts=(OPERATORS,), effort=replace(_UNTYPED, factor=MOST_PASSES.factor))
+
+
+def instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.needs_instances and not cell.is_large_row:
+        yield replace(cell.plan, effort=FIRST_PASSES)
+
+
+def encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
+    if not cell.is_cut_short and not cell.plan.quorums:
+        yield replace(cell.plan, effort=_UNTYPED)
+
+
+def bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.plan.quorums and cell.is_cut_short:
+        yield replace(cell.plan, effort=_HORIZONS)
+
+
+def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.quorum_facts or not cell.needs_instances:
+        return
+    system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
+    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
+        yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
+    for facts in (*list_triggered_facts(terms, system), ()):
+        yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
+
+
+def wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.is_cut_short and not cell.plan.quorums:
+        yield replace(cell.plan, effort=Effort("first", _LONGER_FACTOR, ("typed-def",)))
+
+
+def assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
+    if not cell.quorum_facts:
+        yield cell.with_all_premises()
+        yield from toggle_operator_facts(replace(cell, plan=cell.with_all_premises()))
+
+
+def run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:
+    yield replace(cell.plan, effort=MOST_PASSES)
+
+
+def run_all_passes(cell: OpenCell) -> Iterator[CellPlan]:
+    """The last attempt hides nothing, so that its counterexample is one to the whole invariant."""
+    yield replace(cell.plan, effort=ALL_PASSES)
+    yield replace(cell.with_all_premises(), expanded=True, effort=ALL_PASSES)
+
+
+@dataclass(frozen=True, slots=True)
+class Rung:
+    """``vary`` yields plans.  One that gives the same step as an earlier one costs nothing.
+
+    for_columns  whether a whole column tries it.  Most rungs are cheaper for the few cells that need them.
+    """
+
+    name: str
+    depth: Depth
+    vary: Callable[[OpenCell], Iterator[CellPlan]]
+    for_columns: bool = False
+
+
+def climb_ladder(rungs: Sequence[Rung], cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
+    for rung in rungs:
+        if rung.depth <= depth and (rung.for_columns or cell.key.conjunct != WHOLE):
+            yield from rung.vary(cell)

@@ -1,0 +1,190 @@
+"""Turn the plans of a graph into steps.  Trials and finished modules get their cells from here."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.induction.graph.cells import (
+    INIT,
+    NEXT,
+    WHOLE,
+    CellKey,
+    CellPlan,
+    CellProof,
+    deduplicate,
+    join_steps,
+)
+from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.operator_theorems import OperatorTheorems
+from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLemma
+from tlaverify.induction.graph.scope import AT_MOST_ONE, ProofScope
+from tlaverify.induction.graph.sizes import SizeFacts
+from tlaverify.induction.graph.writer import find_cell_id, write_proof
+from tlaverify.induction.problem.counting import eliminate_counting
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.term import Term, builtin
+from tlaverify.models.systems.actions import is_about_one_action
+
+
+class CellBuilder:
+    """Builds the cells of a graph for the module ``name``.  The graph must have all its rows.
+
+    whole                    the name of the conjunction of the rows.
+    initiation, consecution  the names of the lemmas that prove it inductive.
+    step_lemma               the name of the lemma about the step goals; without any, that of the consecution.
+    safe                     the name of the last theorem.
+    """
+
+    def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
+        self.problem: Final = problem
+        self.graph: Final = graph
+        self.scope: Final = ProofScope(problem, graph, name, operators)
+        self.outline: Final = self.scope.outline
+        names = [pick_unused_name(preferred, self.scope.taken) for preferred in THEOREMS]
+        self.whole, self.initiation, self.consecution, self.step_lemma, self.safe = names
+        if not graph.select(Role.STEP_GOAL):
+            self.step_lemma = self.consecution
+        self._induction: Final = InductionLemmas(self.whole, self.initiation, self.consecution, [*graph.rows])
+        self.outline.inductions[frozenset()] = self._induction
+        self.sizes: Final = SizeFacts(problem.system, {name: row.formula for name, row in graph.rows.items()})
+        self._cells: Final[dict[tuple[CellKey, CellPlan], CellProof]] = {}
+
+    def is_step_goal(self, key: CellKey) -> bool:
+        return key.conjunct != WHOLE and self.graph.rows[key.conjunct].role is Role.STEP_GOAL
+
+    def names_its_action(self, key: CellKey) -> bool:
+        """Whether the cell is a step goal ``A => ...``, which needs no other action."""
+        return self.is_step_goal(key) and is_about_one_action(
+            self.graph.rows[key.conjunct].formula, self.problem.system
+        )
+
+    def can_split(self, key: CellKey) -> bool:
+        """Whether the cell is about several actions, each of which could have a cell of its own."""
+        plan = self.graph.plans[key]
+        if key.column != NEXT or plan.implied or plan.draft:
+            return False
+        return len(self.graph.system.actions) > 1 and not self.names_its_action(key)
+
+    def find_lemma(self, key: CellKey) -> str:
+        """The name of the lemma that has the cell's step."""
+        if key.column == INIT:
+            return self.initiation
+        return self.step_lemma if self.is_step_goal(key) else self.consecution
+
+    def find_step_id(self, key: CellKey) -> str:
+        return find_cell_id(self.outline, self.find_lemma(key), key)
+
+    def list_terms(self, key: CellKey, plan: CellPlan) -> list[Term]:
+        """The action of the cell, and then its conjuncts."""
+        system = self.problem.system
+        action = (system.init, *(a.closed for a in system.actions), system.subscript, system.next)[key.column]
+        if plan.implied or (key.column == NEXT and self.names_its_action(key)):
+            action = builtin("TRUE")
+        return [action, *(self.graph.rows[name].formula for name in _list_conjuncts(key, plan))]
+
+    def list_definitions(self, conjuncts: Collection[str]) -> list[str]:
+        """The names of the conjuncts, and of the definitions that they use."""
+        return [*conjuncts, *self.scope.list_definitions(self.graph.rows[name].formula for name in conjuncts)]
+
+    def state_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
+        """The step of a cell, without its proof."""
+        text, name = self.outline.system, key.conjunct or self.whole
+        if key.column == INIT:
+            return CellProof(name, plan.premises if plan.implied else (), text.init, in_next_state=False)
+        if plan.implied:
+            return CellProof(name, primed=plan.primed)
+        action = (text.init, *text.actions, text.unchanged, text.next)[key.column]
+        premises = (self.whole,) if key.conjunct == WHOLE else plan.premises
+        return CellProof(
+            name, premises, action, plan.primed, in_next_state=not self.is_step_goal(key), column=key.column
+        )
+
+    def build_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
+        if (key, plan) not in self._cells:
+            proof = self._cite(key, plan)  # this also adds the theorems that a draft may cite
+            self._cells[key, plan] = replace(self.state_cell(key, plan), proof=plan.draft or proof)
+        return self._cells[key, plan]
+
+    def _cite(self, key: CellKey, plan: CellPlan) -> Draft:
+        terms = self.list_terms(key, plan)
+        definitions = [
+            *self.scope.list_definitions(terms[:1]),
+            *self.list_definitions(_list_conjuncts(key, plan)),
+        ]
+        if key.conjunct == WHOLE:
+            definitions.insert(0, self.whole)
+        proof = self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
+        if plan.implied and key.column == NEXT and AT_MOST_ONE in plan.facts:
+            return self._prove_by_uniqueness(key.conjunct, plan, proof)
+        return proof
+
+    def _prove_by_uniqueness(self, conjunct: str, plan: CellPlan, proof: ByProof) -> Draft:
+        """For ``Cardinality(S) <= 1``, first show that any two elements are equal."""
+        unique = eliminate_counting(self.graph.rows[conjunct].formula, self.problem.system.definitions)
+        if unique is None:
+            return proof
+        theorem = self.scope.add_set_fact(AT_MOST_ONE)
+        proof = replace(proof, facts=tuple(fact for fact in proof.facts if fact != theorem))
+        first = CellProof(f"({self.scope.print_line(unique)})", primed=plan.primed, proof=proof)
+        return join_steps(
+            [first.as_step("1")], deduplicate(self.list_definitions([conjunct])), [theorem], level=2
+        )
+
+    def prove_stuttering(self, conjuncts: Collection[str]) -> ByProof:
+        subscript = self.scope.list_definitions([self.problem.system.subscript])
+        return self.scope.cite_for_stuttering([self.whole, *subscript, *self.list_definitions(conjuncts)])
+
+    def conclude(self, goal: str, link: DraftStep) -> None:
+        """Add the theorem ``Spec => []goal``.  The step ``link`` derives the goal from the invariant."""
+        if step_goals := tuple(self.graph.select(Role.STEP_GOAL)):
+            self.outline.below[self.step_lemma] = ModuleUnit(
+                "LEMMA", self.step_lemma, ""
+            )  # the writer fills it
+            self.outline.theorems[self.step_lemma] = step_goals
+        qed = ByProof((self.initiation, self.consecution, f"<1>{link.label}", "PTL"), self.scope.opening)
+        proof = StepsProof((link, DraftStep("", "QED", qed)))
+        # The theorem has the name of the specification, so that it follows later changes of that.
+        statement = f"{self.scope.specification} => []{goal}"
+        self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)
+        self.outline.theorems[self.safe] = tuple(self.graph.rows)
+
+    def write_module(self) -> ProofModule:
+        """Enter the cells into the rows, and write the module.  An open cell shows its last attempt."""
+        graph = self.graph
+        cells: dict[str, dict[int, CellProof]] = {name: {} for name in (WHOLE, *graph.rows)}
+        for key, plan in graph.plans.items():
+            if key.conjunct == WHOLE or CellKey(WHOLE, key.column) not in graph.proved:
+                last = graph.failures[key].plan if key in graph.failures else plan
+                cells[key.conjunct][key.column] = self.build_cell(key, last)
+        for name, row in graph.rows.items():
+            row.initiation = cells[name].pop(INIT, None)
+            if cells[name]:
+                row.consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+        self._induction.columns = cells[WHOLE]
+        self._induction.stuttering = self.prove_stuttering(graph.conjuncts)
+        if step_goals := tuple(graph.select(Role.STEP_GOAL)):
+            stuttering = self.prove_stuttering(graph.rows)
+            self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
+        return write_proof(graph, self.outline, with_numbers=False)
+
+    def _join_cases(self, by_column: Mapping[int, CellProof]) -> CellProof:
+        """The step for the disjunction of the cases' actions."""
+        text, stuttering = self.outline.system, self.graph.stuttering_column
+        cases = [by_column[column] for column in sorted(by_column)]
+        if all(column in by_column for column in range(1, stuttering)):
+            action, definitions = text.step if stuttering in by_column else text.next, text.above_actions
+        else:
+            action, definitions = "(" + " \\/ ".join(case.action for case in cases) + ")", ()
+        premises = deduplicate(name for case in cases for name in case.premises)
+        primed = deduplicate(name for case in cases for name in case.primed)
+        row = replace(cases[0], premises=premises, action=action, primed=primed, column=NEXT)
+        return row.split(cases, definitions)
+
+
+def _list_conjuncts(key: CellKey, plan: CellPlan) -> tuple[str, ...]:
+    return deduplicate((*plan.premises, *plan.primed, key.conjunct))

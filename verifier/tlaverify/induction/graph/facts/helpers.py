@@ -1,0 +1,124 @@
+r"""Keep large helper definitions as symbols, so that the queries stay small.
+
+The encoder writes out a definition at each use.  ``Rank(e) == CASE ...`` in a few nested LETs can make one
+query a hundred times larger.  Instead of ``DEF Rank``, a step can cite the defining equation:
+
+    THEOREM RankDefinition == \A e : Rank(e) = CASE ...   BY DEF Rank
+
+This is an ordinary theorem, so the trusted part is not involved.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from functools import lru_cache
+from typing import Final
+
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.kernel.binders import forall, fresh
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.rewrite import children, expand_call
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Let,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+
+_MAX_NODES: Final = 700
+"""An action or an invariant that has more nodes when it is written out is slow to encode and to solve."""
+_SMALL_NODES: Final = 400
+"""A next-state relation of this size, about 100 lines, gets its circuits within a few seconds."""
+_MAX_REMAINDER: Final = 0.9
+"""A helper becomes a symbol only if that shrinks a large formula to this share of its size."""
+
+
+@lru_cache(maxsize=16)
+def is_large(system: TransitionSystem) -> bool:
+    """Whether a circuit or a query for the whole next-state relation takes seconds."""
+    return measure_written_size(system.next, system.own, ()) > _SMALL_NODES
+
+
+@lru_cache(maxsize=16)
+def find_large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -> tuple[Symbol, ...]:
+    """The definitions that make an action or an invariant large."""
+    primed = symbols_in(conjunction(invariants), system.definitions)
+    found: dict[Symbol, None] = {}
+    for formula in (*(action.closed for action in system.actions), *invariants):
+        size = measure_written_size(formula, system.own, ())
+        if size <= _MAX_NODES:
+            continue
+        for symbol in symbols_in(formula, system.definitions):
+            # The equation of a state function says nothing about its value in the next state.
+            has_equation = symbol.level is Level.CONSTANT or symbol not in primed
+            if not has_equation or not _is_helper(symbol, system):
+                continue
+            if measure_written_size(formula, system.own, [symbol]) <= _MAX_REMAINDER * size:
+                found[symbol] = None
+    return tuple(found)
+
+
+def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
+    """Whether the symbol is a table, a choice, or a value that other helpers compute with.
+
+    Solvers instantiate an equation for the calls that they see.  If the outermost helper were a symbol too,
+    they would not see the calls inside it.
+    """
+    definition = system.own.get(symbol)
+    if definition is None or definition.recursive or not symbol.arity or symbol.level > Level.STATE:
+        return False
+    body = unfold_head(definition.body, system.definitions)
+    if any(parameter.arity for parameter in definition.params) or is_formula(body):
+        return False
+    if isinstance(body, Bind):
+        return body.binder is Binder.CHOOSE
+    callers = (d for s, d in system.own.items() if s.arity and s.level <= Level.STATE)
+    return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
+
+
+def measure_written_size(
+    term: Term, definitions: Mapping[Symbol, Definition], symbols: Container[Symbol]
+) -> int:
+    """The number of nodes of the term if LETs and all definitions except ``symbols`` are written out."""
+    known: dict[tuple[Symbol, tuple[int, ...]], int] = {}
+
+    def measure_size(term: Term, sizes: Mapping[Symbol, int]) -> int:
+        """``sizes`` has the size of the value of each parameter and LET definition."""
+        if isinstance(term, Let):
+            for local in term.defs:
+                sizes = {**sizes, local.symbol: measure_size(local.body, sizes)}
+            return measure_size(term.body, sizes)
+        parts = tuple(measure_size(child, sizes) for child in children(term))
+        if not isinstance(term, Apply):
+            return 1 + sum(parts)
+        definition = definitions.get(term.op)
+        if definition is None or definition.recursive or term.op in symbols:
+            # The encoding of CASE repeats its tests, because TLA+ does not order the arms.
+            return sizes.get(term.op, 1) + sum(parts) * (2 if term.op.name == "CASE" else 1)
+        if (term.op, parts) not in known:
+            known[term.op, parts] = measure_size(
+                definition.body, dict(zip(definition.params, parts, strict=True))
+            )
+        return known[term.op, parts]
+
+    return measure_size(term, {})
+
+
+def state_defining_equation(definition: Definition, taken: Container[str]) -> Term:
+    r"""``\A x : Op(x) = body``, with variables whose names are not in ``taken``."""
+    variables = [fresh(pick_unused_name(parameter.name, taken)) for parameter in definition.params]
+    arguments = tuple(map(ref, variables))
+    equation = builtin("=", Apply(definition.symbol, arguments), expand_call(definition, arguments))
+    return forall([Bound(variable, None) for variable in variables], equation)

@@ -1,0 +1,144 @@
+"""The parts of a proof module around the cells: assumptions, auxiliary lemmas and final theorems."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.induction.graph.cells import CellProof
+from tlaverify.induction.graph.graph import print_formula
+from tlaverify.induction.graph.nesting import nest_quantifiers
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.term import Term, conjunction
+from tlaverify.models.systems.system import TransitionSystem
+
+THEOREMS: Final = ("IndInv", "Initially", "Inductive", "StepPremises", "Safe")
+"""The preferred names of the invariant and of the theorems about it."""
+
+
+@dataclass(frozen=True, slots=True)
+class SystemText:
+    """The texts of ``Init``, ``[Next]_v``, ``UNCHANGED v`` and each action, as operands of a conjunction.
+
+    above_actions  the definitions that turn ``next`` into the disjunction of the actions.
+    """
+
+    init: str
+    next: str
+    step: str
+    unchanged: str
+    actions: tuple[str, ...]
+    above_actions: tuple[str, ...]
+
+
+@dataclass
+class InductionLemmas:
+    """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
+
+    roots       rows of the graph.  The invariant has all conjuncts that they reach.
+    stuttering  the proof of the stuttering step, unless the graph has cells for stuttering.
+    columns     the steps that prove a column for all conjuncts at once.
+    """
+
+    name: str
+    initiation: str
+    consecution: str
+    roots: list[str] = field(default_factory=list)
+    stuttering: ByProof = OBVIOUS
+    columns: dict[int, CellProof] = field(default_factory=dict)
+
+
+@dataclass
+class StepLemma:
+    """The lemma that each step from a state of the invariant satisfies these step goals."""
+
+    induction: InductionLemmas
+    goals: tuple[str, ...]
+    stuttering: ByProof
+
+
+@dataclass
+class Outline:
+    """All of the module ``name`` that is not in the graph.  The units are listed by their names.
+
+    declared     the names that the extended modules and the searches' proofs declare.
+    taken        the names that a new unit cannot have.
+    assumptions  the added assumptions, and the lemmas that name an assumption of the user's.
+    above, below  the other units before and after the inductions.  The definitions of step goals have
+                 titles, and stand below.
+    inductions   by their restrictions, because an assumption that fixes a constant would restrict each
+                 theorem that rests on the induction.
+    step_lemmas  the units in ``below`` whose steps are cells.
+    theorems     for each final theorem, the rows that it needs.
+    facts        the formulas of the assumptions, and of the lemmas about constants.
+    cited_for    the fact to cite in place of a fact.
+    corollaries  the fact to cite beside a fact.
+    derived      the goals that their theorems derive from the invariant.
+    libraries    the further modules to extend if a name is used.
+    lists_actions_once  whether a USE expands the actions for all steps of a consecution.
+    """
+
+    name: str
+    extends: tuple[str, ...]
+    system: SystemText
+    declared: set[str] = field(default_factory=set)
+    taken: set[str] = field(default_factory=set)
+    assumptions: dict[str, ModuleUnit] = field(default_factory=dict)
+    above: dict[str, ModuleUnit] = field(default_factory=dict)
+    below: dict[str, ModuleUnit] = field(default_factory=dict)
+    inductions: dict[frozenset[Term], InductionLemmas] = field(default_factory=dict)
+    step_lemmas: dict[str, StepLemma] = field(default_factory=dict)
+    theorems: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    facts: dict[str, Term] = field(default_factory=dict)
+    cited_for: dict[str, str] = field(default_factory=dict)
+    corollaries: dict[str, str] = field(default_factory=dict)
+    derived: set[str] = field(default_factory=set)
+    libraries: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    lists_actions_once: bool = False
+
+    def take_name(self, preferred: str) -> str:
+        name = pick_unused_name(preferred, self.taken)
+        self.taken.add(name)
+        return name
+
+    def is_auxiliary(self, name: str) -> bool:
+        return name in self.assumptions or name in self.above
+
+    def is_background(self, fact: str) -> bool:
+        """Whether the fact is an assumption or a theorem that precedes the inductions."""
+        is_inductive = any(fact in (i.initiation, i.consecution) for i in self.inductions.values())
+        return fact.isidentifier() and fact not in self.below and not is_inductive
+
+    def is_added(self, fact: str) -> bool:
+        """Whether the fact is an assumption that the specification does not have."""
+        return fact in self.assumptions and self.assumptions[fact].keyword == "ASSUME"
+
+    def drop_repeated_assumptions(self) -> None:
+        """Instead of an added assumption, cite the user's assumption or the lemma that says the same."""
+        known = {}
+        for name, formula in self.facts.items():
+            if not self.is_added(name):
+                known.update({canonical(part): name for part in (formula, *conjuncts(formula))})
+        for name in filter(self.is_added, self.facts):
+            if twin := known.get(canonical(self.facts[name])):
+                self.cited_for[name] = twin
+
+    def nest_facts(self, system: TransitionSystem) -> None:
+        """Nest the quantifiers of the facts about constants.  An ASSUME stays, and gets a corollary."""
+        for name, formula in self.facts.items():
+            parts = [nest_quantifiers(part) for part in conjuncts(formula) if nest_quantifiers(part) != part]
+            if not parts:
+                continue
+            if self.is_auxiliary(name) and not self.is_added(name):
+                units = self.above if name in self.above else self.assumptions
+                units[name] = replace(units[name], statement=print_formula(nest_quantifiers(formula), system))
+                continue
+            corollary = self.corollaries[name] = self.take_name(f"{name}Nested")
+            text = print_formula(conjunction(parts), system)
+            self.above[corollary] = ModuleUnit(
+                "LEMMA", corollary, text, ByProof((name,)), Comment.NESTED.format(name)
+            )

@@ -1,0 +1,316 @@
+"""What the steps of a proof can name: definitions, assumptions and auxiliary theorems."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
+from functools import cached_property, lru_cache
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, Draft
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.induction.graph.assumption_units import (
+    name_assumption,
+    write_added_assumption,
+    write_unnamed_assumption,
+)
+from tlaverify.induction.graph.cells import CellPlan, deduplicate
+from tlaverify.induction.graph.facts.finite_sets import write_corollaries
+from tlaverify.induction.graph.facts.helpers import find_large_helpers, state_defining_equation
+from tlaverify.induction.graph.facts.operators import OPERATORS
+from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
+from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.operator_theorems import OperatorTheorems
+from tlaverify.induction.graph.outline import Outline, SystemText
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    conjunction,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, called, show
+from tlaverify.models.systems.actions import above_actions
+from tlaverify.models.systems.system import TransitionSystem
+
+AT_MOST_ONE: Final = "AtMostOneElement"
+_AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)
+"""Definitions that are not unfolded, because the solvers have axioms or theorems for them."""
+_IDENTIFIER: Final = re.compile(r"[A-Za-z0-9_!]*[A-Za-z][A-Za-z0-9_!]*\Z")
+
+
+class ProofScope:
+    """The scope of the proof module ``name`` for a graph.  It fills ``outline`` with the units to cite.
+
+    taken     the names that the module has, apart from those of its theorems.
+    optional  the name of each assumption from the TLC model.
+    large_helpers  the definitions that steps keep as symbols.  All invariants of a model have the same.
+    specification, opening  the text of the specification, and the definitions that hide its conjuncts.
+    """
+
+    def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
+        self._operators = operators
+        self._problem, self._graph, self._system = problem, graph, problem.system
+        system, added = problem.system, problem.additions
+        self._names: Final = NamesAt(system.module.scope)
+        self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
+        self.taken: Final = {*system.module.scope.names, *graph.rows}
+        self.large_helpers: Final = find_large_helpers(system, problem.related or (problem.goal,))
+        extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
+        self.outline: Final = Outline(name, extends, self._write_system())
+        self.optional: Final[dict[Term, str]] = {}
+        self._outsiders: Final = dict(self._find_outsiders())
+        self._assumed: Final = [*self._add_assumptions(), *self._add_outsiders(), *self._add_selections()]
+        predicates = self.name_symbols(_list_named_conjuncts(system.assumed, system))
+        self._assumed_predicates: Final = [
+            n for n in predicates if n.partition("!")[0] in system.module.exports
+        ]
+        self._specified, self.opening = self._open_specification()
+        self.specification: Final = self.print_specification(())
+
+    def list_assumed(self, from_model: Container[Term]) -> list[str]:
+        """The names of the facts that every step cites, and of these assumptions from the TLC model."""
+        left_out = {name for formula, name in self.optional.items() if formula not in from_model}
+        return [name for name in self._assumed if name not in left_out]
+
+    def cite(
+        self, plan: CellPlan, terms: Sequence[Term], definitions: Iterable[str], is_action: bool
+    ) -> ByProof:
+        """The proof of a step about the terms.  It expands the definitions unless the plan hides them."""
+        families = self.find_families(terms) if plan.quorums else []
+        facts = [
+            self.add_family_fact(*pair)
+            for family in families
+            for pair in self._graph.families[family].items()
+        ]
+        facts += self.list_assumed(plan.assumptions)
+        facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
+        facts += self._pragmas
+
+        hidden = set(self.list_definitions(families))
+        expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]
+        if not plan.expanded:
+            facts += (self._add_equation(s) for s in self.large_helpers if called(s, self._names) in expanded)
+        symbols = () if plan.expanded else self.name_symbols(self.large_helpers)
+        proof = ByProof(deduplicate(facts), deduplicate(name for name in expanded if name not in symbols))
+        return self._cite_operator_facts(proof, terms, is_action) if OPERATORS in plan.facts else proof
+
+    def cite_for_stuttering(self, definitions: Iterable[str]) -> ByProof:
+        """A proof that formulas of unchanged variables are unchanged.  Only folds need theorems for that."""
+        plans = self._graph.plans.values()
+        folding = [
+            row.formula for row in self._graph.rows.values() if find_folds([row.formula], self._system)
+        ]
+        if not folding or all(OPERATORS not in plan.facts for plan in plans):
+            return ByProof(self._pragmas, deduplicate(definitions))
+        assumed = self.list_assumed({formula for plan in plans for formula in plan.assumptions})
+        return self._cite_operator_facts(
+            ByProof((*assumed, *self._pragmas), deduplicate(definitions)), folding, is_action=True
+        )
+
+    def find_families(self, terms: Iterable[Term]) -> list[Term]:
+        """The graph's families of sets that the terms mention."""
+        mentioned = {t for whole in reached(terms, self._system.definitions) for t in subterms(whole)}
+        operators = {t.op for t in mentioned if isinstance(t, Apply)}
+        return [
+            family
+            for family in self._graph.families
+            if family in mentioned or (family.free and isinstance(family, Apply) and family.op in operators)
+        ]
+
+    def add_family_fact(self, preferred: str, fact: Term) -> str:
+        """Add a theorem about a family of sets, and return its name."""
+        assumed = self.list_assumed(self._graph.premises_of_facts.get(fact, self.optional))
+        proof = ByProof(
+            tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
+        )
+        return self._add_theorem(preferred, self.print_block(fact), proof)
+
+    def add_set_fact(self, fact: str) -> str:
+        """Make a theorem of FiniteSetTheorems or one of our corollaries available, and return its name."""
+        if corollary := write_corollaries(self.taken).get(fact):
+            fact = self._add_theorem(fact, *corollary)
+        self.outline.libraries[fact] = ("FiniteSetTheorems",)
+        return fact
+
+    def _add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
+        name = pick_unused_name(preferred.replace("!", ""), self.taken)
+        self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
+        return name
+
+    def _add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
+        for unit in units:
+            self.outline.above[unit.identifier] = unit
+            self.outline.libraries[unit.identifier] = libraries
+
+    def _add_assumptions(self) -> list[str]:
+        """State the added assumptions, and a lemma for each unnamed one.  Returns all names."""
+        citable, units = [], self.outline.assumptions
+        for hypothesis in (fact.hypothesis for fact in self._system.assumptions):
+            formula, origin = hypothesis.statement, self._problem.additions.assumed.get(hypothesis.name)
+            if _IDENTIFIER.match(hypothesis.name) and origin is None:
+                citable.append(hypothesis.name)
+            elif isinstance(formula, Term) and formula not in self.optional:
+                name = pick_unused_name(name_assumption(formula), self.taken)
+                self.taken.add(name)
+                if origin is None:
+                    units[name] = write_unnamed_assumption(
+                        name, formula, self.print_block(formula), self._system.module
+                    )
+                    continue
+                units[name] = write_added_assumption(name, self.print_block(formula), origin)
+                if origin != "--assume":
+                    self.optional[formula] = name
+        return [*citable, *units]
+
+    def _add_outsiders(self) -> Iterator[str]:
+        for symbol, fact in self._outsiders.items():
+            name = called(symbol, self._names)
+            yield self._add_theorem(
+                f"{name}IsOutside", self.print_block(fact), ByProof(("NoSetContainsEverything",), (name,))
+            )
+
+    def _find_outsiders(self) -> Iterator[tuple[Symbol, Term]]:
+        r"""For each ``None == CHOOSE v : v \notin S``, the fact ``None \notin S`` to cite instead."""
+        for symbol in self._symbols:
+            definition = self._system.definitions.get(symbol)
+            if definition is None or symbol.arity or symbol.level is not Level.CONSTANT:
+                continue
+            body = definition.body
+            if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain:
+                continue
+            inside = negation(body.body)
+            if not is_builtin(inside, "\\in") or inside.args[0] != ref(body.bounds[0].symbol):
+                continue
+            if not inside.args[1].free and called(symbol, self._names):
+                yield symbol, instantiate(body, (ref(symbol),))
+
+    def _add_selections(self) -> list[str]:
+        general, own = write_selection_units(self._system, self._formulas, self.taken, self.print_line)
+        self._add_units((*general, *own), "Naturals", "Sequences")
+        return [unit.name for unit in own]
+
+    def _add_equation(self, helper: Symbol) -> str:
+        name = called(helper, self._names)
+        theorem = pick_unused_name(f"{name.replace('!', '')}Definition", self.taken)
+        if theorem not in self.outline.above:
+            equation = state_defining_equation(self._system.definitions[helper], self.taken)
+            self._add_theorem(theorem, self.print_block(equation), ByProof((), (name,)))
+        return theorem
+
+    def _cite_operator_facts(self, proof: ByProof, terms: Sequence[Term], is_action: bool) -> ByProof:
+        """Cite the theorems about the terms' operators.  One stays folded if all its uses have theorems."""
+        by_site = self._operators.find(self._problem, terms)
+        found = list(filter(None, by_site.values()))
+        for facts in found:
+            self._add_units(facts.units, *facts.extends)
+        needed = {
+            site.term.op for site, facts in by_site.items() if not facts and isinstance(site.term, Apply)
+        }
+        folded = self.name_symbols(
+            facts.folded for facts in found if facts.folded and facts.folded not in needed
+        )
+        hidden = (*folded, *self.name_symbols((*self._outsiders, *self.large_helpers)))
+        equations = [self._add_equation(s) for s in self.large_helpers if called(s, self._names) in folded]
+        cited = (fact for fact in proof.facts if fact not in equations)
+        theorems = (facts.change if is_action else facts.value for facts in found)
+        definitions = (*proof.definitions, *(name for facts in found for name in facts.definitions))
+        return ByProof(
+            deduplicate((*cited, *theorems)), deduplicate(n for n in definitions if n not in hidden)
+        )
+
+    @cached_property
+    def _symbols(self) -> list[Symbol]:
+        return list(
+            dict.fromkeys(s for formula in self._formulas for s in _list_symbols(formula, self._system))
+        )
+
+    @cached_property
+    def _pragmas(self) -> tuple[str, ...]:
+        """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
+        stated = (s for row in self._graph.rows.values() for s in _list_symbols(row.formula, self._system))
+        enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in stated) else ()
+        composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in self._symbols) else ()
+        return enabled + composed
+
+    def _write_system(self) -> SystemText:
+        system = self._system
+        subscript = self.print_line(system.subscript)
+        if not is_builtin(system.subscript, "<<>>") and any(children(system.subscript)):
+            subscript = self.print_operand(system.subscript)
+        return SystemText(
+            init=self.print_operand(system.init),
+            next=self.print_operand(system.next),
+            step=f"[{self.print_line(system.next)}]_{subscript}",
+            unchanged=f"UNCHANGED {subscript}",
+            actions=tuple(self.print_operand(action.closed) for action in system.actions),
+            above_actions=self.name_symbols(above_actions(system.next, system.actions, system.definitions)),
+        )
+
+    def _open_specification(self) -> tuple[Term, tuple[str, ...]]:
+        system = self._system
+        specification = system.specification
+        fair = symbols_in(conjunction(system.fairness), system.definitions)
+        used = symbols_in(specification, system.definitions)
+        temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
+        if len(unfolded := self.name_symbols(temporal)) < len(
+            temporal
+        ):  # LOCAL definitions cannot be unfolded
+            specification, unfolded = system.formula, ()
+        return specification, unfolded
+
+    def print_specification(self, names: Collection[str]) -> str:
+        """The specification as the premise of an implication.  Its bound variables avoid these names."""
+        formula = self._specified
+        text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
+        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        return text if named or is_builtin(formula, "/\\") else f"({text})"
+
+    def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
+        """The names of the definitions that the terms use."""
+        used = dict.fromkeys(s for term in terms for s in _list_symbols(term, self._system))
+        own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
+        return self.name_symbols(s for s in own if s not in self._outsiders)
+
+    def name_symbols(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
+        return tuple(name for s in symbols if (name := called(s, self._names)))
+
+    def print_block(self, formula: Term) -> str:
+        return show(formula, WIDTH - 4, names=self._names)
+
+    def print_line(self, formula: Term) -> str:
+        return show(formula, ONE_LINE, names=self._names)
+
+    def print_operand(self, formula: Term) -> str:
+        """The formula in one line, in parentheses unless it applies a definition."""
+        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        return self.print_line(formula) if named else f"({self.print_line(formula)})"
+
+
+@lru_cache(512)  # each trial proof asks for the same actions and conjuncts
+def _list_symbols(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
+    return tuple(symbols_in(term, system.definitions))
+
+
+def _list_named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:
+    """The definitions without parameters that are conjuncts.  ``ASSUME P`` says nothing without ``DEF P``."""
+    for formula in formulas:
+        if isinstance(formula, Apply) and not formula.args and formula.op in system.own:
+            yield formula.op
+            yield from _list_named_conjuncts([system.own[formula.op].body], system)
+        elif is_builtin(formula, "/\\"):
+            yield from _list_named_conjuncts(formula.args, system)

@@ -1,0 +1,76 @@
+"""Choose the theorems about finite sets and operators that a cell cites."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from typing import Final
+
+from tlaverify.induction.graph.cells import INIT, CellKey
+from tlaverify.induction.graph.facts.finite_sets import FIRST_FACTS
+from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
+from tlaverify.induction.problem.counting import counts_state, list_counted_sets
+from tlaverify.induction.problem.folds import FoldCall
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Num, Term, is_builtin
+from tlaverify.models.systems.system import TransitionSystem
+
+
+class SizeFacts:
+    """``formulas`` has the rows of a graph by their names.
+
+    matter  whether the proof may need facts about finite sets.  Assuming that a set is finite needs none.
+    """
+
+    def __init__(self, system: TransitionSystem, formulas: Mapping[str, Term]) -> None:
+        self._system: Final = system
+        definitions = system.definitions
+        self._counting: Final = {name for name, f in formulas.items() if counts_state(f, definitions)}
+        self._with_operators: Final = {
+            name for name, f in formulas.items() if _needs_operator_facts(f, system)
+        }
+        equations = (t for formula in system.assumed for t in subterms(formula) if is_builtin(t, "="))
+        self._assumes_two: Final = any(Num(2) in t.args and mentions_sizes(t, system) for t in equations)
+        self._assumes_sizes: Final = any(any(list_counted_sets(f, definitions)) for f in system.assumed)
+        self._formulas: Final = formulas
+        self.matter: Final = self.occur_in((system.init, system.next, *formulas.values()))
+
+    def occur_in(self, terms: Iterable[Term]) -> bool:
+        """Like ``matter``, for a step about these terms."""
+        return self._assumes_sizes or any(mentions_sizes(term, self._system) for term in terms)
+
+    def concern(self, conjunct: str) -> bool:
+        """Whether the conjunct itself is about sizes."""
+        return conjunct in self._formulas and _mentions_finite_sets(self._formulas[conjunct], self._system)
+
+    def choose_first(
+        self, key: CellKey, premises: Iterable[str] = (), are_selected: bool = True
+    ) -> tuple[str, ...]:
+        """The facts to begin with.  Unless the premises ``are_selected``, most of them are unused."""
+        names = {key.conjunct}
+        if are_selected or self._with_operators:
+            names.update(premises)
+        facts: list[str] = []
+        if are_selected and names & self._counting - self._with_operators:
+            facts += FIRST_FACTS
+        if self._assumes_two and key.column != INIT:
+            facts.append("TwoElements")
+        if names & self._with_operators:
+            facts.append(OPERATORS)
+        return tuple(facts)
+
+
+def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
+    """The encoder knows the usual choices without bound variables."""
+    return any(site.scope or isinstance(use, FoldCall) for site, use in find_uses(formula, system).items())
+
+
+@lru_cache(512)  # each proposal asks for the same actions and assumptions
+def mentions_sizes(term: Term, system: TransitionSystem) -> bool:
+    """Whether the term mentions cardinalities, finiteness or an operator whose facts may need it."""
+    return _mentions_finite_sets(term, system) or bool(find_uses(term, system))
+
+
+def _mentions_finite_sets(term: Term, system: TransitionSystem) -> bool:
+    return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols_in(term, system.definitions))

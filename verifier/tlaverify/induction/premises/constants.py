@@ -1,0 +1,160 @@
+"""Decide what a proof may assume about the constants, beyond the module's ASSUMEs (ADR 067).
+
+Every search gets its assumptions from here.  Each is true in the TLC model.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from enum import Enum, auto
+from itertools import pairwise, permutations
+from typing import Final
+
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE, guess_assumptions
+from tlaverify.induction.premises.model_assumptions import (
+    generalise_constants,
+    holds_in_model,
+    state_nonempty,
+)
+from tlaverify.induction.premises.restrictions import AssumptionFilter
+from tlaverify.induction.problem.additions import as_parsed
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.values import Boolean, Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.systems.system import TransitionSystem
+
+
+class Strength(Enum):
+    """How much an assumption keeps of the model, beyond the types that every search has."""
+
+    CHOICE = auto()
+    """``Mode = "fast"`` or ``Node # {}``.  It bounds no size, so an answer may rest on it."""
+    ORDER = auto()
+    """``Count <= Limit`` may be intended, or may hide a bug.  So a report only offers it.
+
+    The same holds for all that ``restrictions`` withholds.
+    """
+    VALUE = auto()
+    """``Limit = 3``.  A proof that assumes this is not about every size."""
+
+
+class ModelConstants:
+    """The constants of a system's TLC model.  Without a model, nothing is proposed.
+
+    checks         the conjunction of the model's checks.
+    make_problems  returns the problems of the invariants under some assumptions.
+    proves         makes a quick attempt to prove an obligation.
+    """
+
+    def __init__(
+        self,
+        system: TransitionSystem,
+        checks: Term,
+        make_problems: Callable[[tuple[Term, ...]], Iterable[Problem]],
+        proves: Callable[[Obligation], bool],
+    ) -> None:
+        self._system, self._checks, self._make_problems = system, checks, make_problems
+        self._values: Final = system.examples if isinstance(system, SystemWithExamples) else {}
+        self._filter: Final = (
+            AssumptionFilter(system, checks, proves) if isinstance(system, SystemWithExamples) else None
+        )
+
+    def admit(self, formulas: Iterable[Term]) -> tuple[Term, ...]:
+        """Those of the formulas that are true in the model, and that no ASSUME states."""
+        system = self._system
+        if not isinstance(system, SystemWithExamples):
+            return ()
+        unstated = (formula for formula in dict.fromkeys(formulas) if formula not in system.assumed)
+        return tuple(formula for formula in unstated if holds_in_model(system, formula))
+
+    def propose_types(self, with_switches: bool) -> tuple[Term, ...]:
+        """The assumptions with which every search begins.  Raises NotExplored.
+
+        with_switches  whether to fix the Booleans, too, and the strings that an ASSUME lists as modes.
+        """
+        if not isinstance(self._system, SystemWithExamples):
+            return ()
+        from_values = self._select(generalise_constants(self._system, self._checks))
+        if with_switches:
+            from_values += self.admit(self._fix_values(with_names=False))
+        from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
+        return tuple(dict.fromkeys((*from_values, *self._select(self.admit(from_types)))))
+
+    def propose_finiteness(self) -> tuple[Term, ...]:
+        """That the sets are finite, for a proof that counts although the specification does not."""
+        return self.admit(Apply(IS_FINITE, (set_,)) for set_ in self._list_sets())
+
+    def propose(self, strength: Strength) -> tuple[Term, ...]:
+        """What to assume beyond the types: the choices, and the order or the values of the numbers."""
+        formulas = list(self._fix_values())
+        numbers = self._select_sizes()
+        if strength is not Strength.CHOICE:
+            formulas += self.withheld
+        if strength is Strength.ORDER:
+            for lower, upper in pairwise(sorted(numbers, key=numbers.__getitem__)):
+                relation = "<" if numbers[lower] < numbers[upper] else "<="
+                formulas.append(builtin(relation, ref(lower), ref(upper)))
+        if strength is Strength.VALUE:
+            formulas += (builtin("=", ref(constant), Num(value)) for constant, value in numbers.items())
+        return self.admit(formulas)
+
+    def exclude(self, others: Mapping[Symbol, Value], strength: Strength) -> tuple[Term, ...]:
+        """The mildest choices or orders that rule out these other values of the constants."""
+        groups: list[Iterable[Term]]
+        if strength is Strength.CHOICE:
+            groups = [self._fix_values(), self._select(self.admit(map(state_nonempty, self._list_sets())))]
+        else:
+            groups = [self.withheld, self._compare_numbers("<="), self._compare_numbers("<")]
+        elsewhere = Interpretation({**self._values, **others}, definitions=self._system.definitions)
+        for group in groups:
+            if excluding := self.admit(f for f in group if truth(as_parsed(f), elsewhere) is not True):
+                return excluding
+        return ()
+
+    @property
+    def withheld(self) -> dict[Term, str]:
+        """What the model suggests but a proof may not assume, each with the reason."""
+        reasons = {} if self._filter is None else self._filter.withheld
+        return {as_parsed(formula): reason for formula, reason in reasons.items()}
+
+    def offer_withheld(self) -> tuple[Diagnostic, ...]:
+        """A note for each withheld assumption.  They are for a question that has not passed."""
+        notes = []
+        for formula, reason in self.withheld.items():
+            message = (
+                f"add ASSUME {show(formula, ONE_LINE)} if you intend it: it holds in the model, but {reason}"
+            )
+            notes.append(Diagnostic("not-assumed", message, severity="note"))
+        return tuple(notes)
+
+    def _select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
+        return () if self._filter is None else self._filter.select(formulas)
+
+    def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
+        assumed = reached(self._system.assumed, self._system.definitions)
+        listed = {term for formula in assumed for term in subterms(formula)}
+        for constant, value in self._values.items():
+            if isinstance(value, str) and (with_names or Str(value) in listed):
+                yield builtin("=", ref(constant), Str(value))
+            elif isinstance(value, Boolean):
+                yield builtin("=", ref(constant), builtin("TRUE" if value.value else "FALSE"))
+
+    def _list_sets(self) -> list[Term]:
+        return [ref(constant) for constant, value in self._values.items() if isinstance(value, frozenset)]
+
+    def _compare_numbers(self, relation: str) -> list[Term]:
+        numbers = [ref(constant) for constant, value in self._values.items() if isinstance(value, int)]
+        return [builtin(relation, *pair) for pair in permutations(numbers, 2)]
+
+    def _select_sizes(self) -> dict[Symbol, int]:
+        """The natural numbers of the model, without those that only its constraints use."""
+        used = symbols_in(conjunction([self._system.specification, self._checks]), self._system.definitions)
+        numbers = {constant: value for constant, value in self._values.items() if isinstance(value, int)}
+        return {constant: value for constant, value in numbers.items() if constant in used and value >= 0}

@@ -1,0 +1,128 @@
+r"""Find assumptions that a module probably lacks, such as ``"none" \notin Node``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+from tlaverify.induction.problem.counting import list_counted_sets
+from tlaverify.induction.problem.folds import find_folds
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.states.constants.sorts import sorts_of
+from tlaverify.models.systems.unfold import unfold_head
+
+_NUMBERS: Final = (builtin("Nat"), builtin("Int"))
+_STRUCTURES: Final = ("RECSET", "\\X", "[->]", "Seq")
+IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
+
+
+def guess_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
+    r"""Guess the assumptions that the specification relies on but does not state.
+
+    - ``e \notin S`` if a type is ``S \cup {e}``: such a value is usually meant to be different from all
+      elements of S.
+    - ``c \in T`` if the constant c is the initial value of a variable of type T.
+    - ``N \in Nat`` if the interval ``1 .. N`` occurs, and ``c \in BOOLEAN`` if c is used as a formula.
+    - ``IsFiniteSet(S)`` if the goal or the lemmas mention the cardinality of S or its subsets.
+    """
+    assumed = {part for s in problem.system.assumed for part in subterms(s)}
+    types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
+    found = dict.fromkeys(
+        pair for type_ in types for term in subterms(type_) for pair in _find_outsiders(term)
+    )
+    apart: list[Term] = [
+        builtin("\\notin", *pair)
+        for pair in found
+        if not {builtin("\\notin", *pair), builtin("\\in", *pair)} & assumed
+    ]
+    typed = {t.args[0] for t in assumed if is_builtin(t, "\\in")}
+    first = dict(_find_initial_constants(problem))
+    apart += [builtin("\\in", c, type_) for c, type_ in first.items() if c not in typed]
+    apart += [
+        builtin("\\in", c, builtin("Nat"))
+        for c in _find_interval_ends(problem)
+        if c not in typed and c not in first
+    ]
+    sorts = sorts_of(problem.system)
+    truths = (ref(c) for c in problem.system.constants if not c.arity and sorts.of(c).shape == "Boolean")
+    apart += [builtin("\\in", c, builtin("BOOLEAN")) for c in truths if c not in typed and c not in first]
+    formulas = (problem.searched, *lemmas, *problem.system.assumed)
+    return apart + [f for f in _list_finite_sets(problem, formulas) if f not in assumed]
+
+
+def _find_interval_ends(problem: Problem) -> Iterator[Term]:
+    """The constants that are upper bounds of intervals."""
+    system = problem.system
+    used = symbols_in(builtin("/\\", system.init, system.next, problem.typing.formula), system.definitions)
+    own = system.own
+    found = {t.args[1]: None for s in used if s in own for t in subterms(own[s].body) if is_builtin(t, "..")}
+    return (t for t in found if isinstance(t, Apply) and t.op.kind is Kind.CONSTANT)
+
+
+def _list_finite_sets(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
+    """``IsFiniteSet(S)`` for declared sets S whose cardinality, or that of a subset, is mentioned."""
+    found: dict[Term, None] = {}
+    for formula in formulas:
+        ranges = (fold.range for _, fold in find_folds([formula], problem.system) if fold.over == "set")
+        for counted in (*list_counted_sets(formula, problem.system.definitions), *ranges):
+            whole = counted
+            if isinstance(counted, Bind) and counted.bounds[0].domain is not None:
+                whole = counted.bounds[0].domain
+            elif isinstance(counted, Apply) and counted.op in problem.typing.types:
+                type_ = problem.typing.types[counted.op]
+                whole = type_.args[0] if is_builtin(type_, "SUBSET") else counted
+            if isinstance(whole, Apply) and whole.op.kind is Kind.CONSTANT:
+                found[whole] = None
+    return (Apply(IS_FINITE, (s,)) for s in found)
+
+
+def _find_initial_constants(problem: Problem) -> Iterator[tuple[Term, Term]]:
+    """The constants that are initial values of variables, each with the variable's type."""
+    definitions = problem.system.definitions
+    for part in conjuncts(unfold_head(problem.system.init, definitions)):
+        if is_builtin(part, "="):
+            variable, value = part.args
+            if isinstance(variable, Apply) and isinstance(value, Apply) and value.op.kind is Kind.CONSTANT:
+                type_ = problem.typing.types.get(variable.op)
+                if type_ is not None and not value.args and type_ != builtin("SUBSET", value):
+                    yield value, type_
+
+
+def _find_outsiders(term: Term) -> Iterator[tuple[Term, Term]]:
+    r"""The elements e and the declared sets or sets of structures S of a union ``S \cup {e}``."""
+    if not is_builtin(term, "\\cup") or term.free:
+        return
+    parts = list(_split_union(term))
+    declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]
+    for part in parts:
+        if is_builtin(part, "{}"):
+            pairs = ((element, s) for element in part.args for s in declared)
+            yield from ((e, s) for e, s in pairs if s not in _NUMBERS or not _is_numeral(e))
+            constants = (e for e in part.args if isinstance(e, Apply) and e.op.kind is Kind.CONSTANT)
+            yield from ((e, s) for e in constants for s in parts if is_builtin_of(s, _STRUCTURES))
+
+
+def _is_numeral(term: Term) -> bool:
+    return isinstance(term, Num) or (is_builtin(term, "-.") and isinstance(term.args[0], Num))
+
+
+def _split_union(term: Term) -> Iterator[Term]:
+    if is_builtin(term, "\\cup"):
+        for part in term.args:
+            yield from _split_union(part)
+    else:
+        yield term

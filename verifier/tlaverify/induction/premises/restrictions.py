@@ -1,0 +1,206 @@
+r"""Withhold the guessed assumptions that would hide behaviours of the specification (ADR 089).
+
+A TLC model suggests types for its constants.  It also has accidents: two sets are equal, the leader is not
+faulty, no user is an admin.  A proof that assumes such an accident would miss the bugs that the model misses.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.induction.premises.guards import ConstantGuard, list_constant_guards
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.premises.model_assumptions import holds_in_model, list_instantiated_assumptions
+from tlaverify.induction.problem.additions import as_parsed
+from tlaverify.kernel.binders import map_body
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import map_children
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Kind,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.values import Boolean, Model, Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.constants.sizes import list_bounded
+from tlaverify.models.states.constants.sorts import sorts_of
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.models.systems.verification_conditions import implication
+
+_BASIC_TYPES: Final = ("Nat", "Int", "BOOLEAN", "STRING")
+
+
+class AssumptionFilter:
+    """Selects the harmless ones among the assumptions that a model suggests.
+
+    checks    the conjunction of the model's checks.
+    proves    makes a quick attempt to prove an obligation.
+    withheld  the other assumptions so far, each with the reason.  A report offers them to the user.
+    """
+
+    def __init__(
+        self, system: SystemWithExamples, checks: Term, proves: Callable[[Obligation], bool]
+    ) -> None:
+        self._system, self._checks, self._proves = system, checks, proves
+        self._sorts: Final = sorts_of(system)
+        self._values: Final[dict[Term, Value]] = {ref(c): value for c, value in system.examples.items()}
+        self._sets: Final = {c: value for c, value in self._values.items() if isinstance(value, frozenset)}
+        self._intended: Final = list_instantiated_assumptions(system.module)
+        formulas = (*system.assumed, *self._intended)
+        self._stated: Final = [part for formula in formulas for part in all_conjuncts(formula, system.own)]
+        self._accepted: Final[list[Term]] = []
+        self._selected: Final[dict[Term, Term | None]] = {}
+        self.withheld: Final[dict[Term, str]] = {}
+
+    def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
+        """The harmless formulas.  A type that is too narrow is replaced by a wider one."""
+        new = [formula for formula in dict.fromkeys(formulas) if formula not in self._selected]
+        # Types come first, because they are always assumed, and so are never to blame.
+        for formula in sorted(new, key=lambda formula: not self._is_exempt(formula)):
+            self._selected[formula] = kept = self._keep_or_widen(formula)
+            if kept is not None and not self._is_switch(kept):
+                self._accepted.append(kept)
+        return tuple(dict.fromkeys(kept for f in formulas if (kept := self._selected[f]) is not None))
+
+    def _keep_or_widen(self, formula: Term) -> Term | None:
+        reason = "" if self._is_exempt(formula) else self._find_objection(formula)
+        if not reason or self._follows(formula, self._accepted):
+            return formula
+        self.withheld[formula] = reason
+        for wider in dict.fromkeys(self._widen(formula, to_string) for to_string in (False, True)):
+            if wider != formula and holds_in_model(self._system, wider) and not self._find_objection(wider):
+                return wider
+        return None
+
+    def _is_exempt(self, formula: Term) -> bool:
+        """Whether it is a basic type, finiteness, a switch, or an ASSUME of an instantiated module."""
+        if formula in self._intended or self._is_switch(formula):
+            return True
+        if is_builtin_of(formula, ("\\in", "\\notin", "\\subseteq")):
+            return is_builtin_of(formula.args[1], _BASIC_TYPES)
+        if is_builtin(formula, "~") and is_builtin(formula.args[0], "="):  # two labels differ
+            sides = [self._values.get(side) for side in formula.args[0].args]
+            return all(isinstance(v, Model | str) for v in sides) and not all(map(self._is_member, sides))
+        return isinstance(formula, Apply) and formula.op == IS_FINITE
+
+    def _is_switch(self, formula: Term) -> bool:
+        return is_builtin(formula, "=") and isinstance(self._values.get(formula.args[0]), str | Boolean)
+
+    def _is_member(self, value: Value | None) -> bool:
+        return any(value in elements for elements in self._sets.values())
+
+    def _find_objection(self, formula: Term) -> str:
+        """Why the formula hides behaviours; empty if it does not."""
+        if bounded := list_bounded(formula, self._system):
+            return f"it bounds {bounded[0].name}"
+        if self._widen(formula, to_string=False) != formula or self._is_accident(formula):
+            return "it excludes constants that the specification allows"
+        constants = _list_constants(formula, self._system)
+        for guard in self._guards:
+            if constants.isdisjoint(_list_constants(guard.constancy, self._system)):
+                continue
+            if is_builtin(formula, "\\notin") and guard.text.free:  # as in ``\E v \in Value : v # Null``
+                continue
+            is_decided = self._follows(guard.constancy, [*self._accepted, formula])
+            if is_decided and not self._follows(guard.constancy, self._accepted):
+                return f"it makes the condition {show(guard.text, ONE_LINE)} constant"
+        return ""
+
+    def _is_accident(self, formula: Term) -> bool:
+        """Whether the formula says how parts of one larger set lie to each other."""
+        sets = self._sets
+        if is_builtin(formula, "=") and is_builtin(formula.args[0], "\\cap"):
+            return self._share_a_set(*formula.args[0].args)
+        if not is_builtin_of(formula, ("\\in", "\\notin", "\\subseteq")):
+            return False
+        left, right = formula.args
+        if is_builtin(formula, "\\notin"):
+            return self._share_a_set(left, right)
+        if is_builtin(right, "SUBSET"):  # the type of a variable, which tells the direction
+            return builtin("\\subseteq", right.args[0], left) in self._stated
+        if left in sets and sets[left] == sets.get(right):
+            return True
+        return any(whole in self._list_stated_wholes(right) for whole in self._list_stated_wholes(left))
+
+    def _share_a_set(self, one: Term, other: Term) -> bool:
+        first, second = ({*self._list_stated_wholes(c), *self._list_wholes(c)} for c in (one, other))
+        return not first.isdisjoint(second)
+
+    def _list_stated_wholes(self, part: Term) -> list[Term]:
+        """The sets of which an ASSUME makes the constant an element or a subset."""
+        facts = (fact for fact in self._stated if is_builtin_of(fact, ("\\in", "\\subseteq")))
+        types = (fact.args[1] for fact in facts if fact.args[0] == part)
+        wholes = (type_.args[0] if is_builtin(type_, "SUBSET") else type_ for type_ in types)
+        return [whole for whole in wholes if not is_builtin_of(whole, _BASIC_TYPES)]
+
+    def _list_wholes(self, part: Term) -> list[Term]:
+        """The constants of its sort that have this one as an element or a proper subset, largest first."""
+        value, sort = self._values.get(part), self._sorts.find(part)
+        found = []
+        for whole, elements in sorted(self._sets.items(), key=lambda pair: -len(pair[1])):
+            contains = value < elements if isinstance(value, frozenset) else value in elements
+            if contains and not {*sort.list_parts()}.isdisjoint(self._sorts.find(whole).list_parts()):
+                found.append(whole)
+        return found
+
+    def _widen(self, formula: Term, to_string: bool) -> Term:
+        """Widen a type to all labels of the specification, or to all strings, and to the largest sets."""
+        if isinstance(formula, Bind):
+            return map_body(formula, lambda body: self._widen(body, to_string))
+        if not is_builtin_of(formula, ("\\in", "\\subseteq")):
+            return formula
+        typed, whole_type = formula.args
+        is_bounded = bool(list_bounded(formula, self._system))
+
+        def widen(type_: Term) -> Term:
+            if is_builtin(type_, "[->]"):
+                return builtin("[->]", type_.args[0], widen(type_.args[1]))
+            if type_ in self._sets:
+                return next(iter(self._list_wholes(type_)), type_)
+            head = unfold_head(type_, self._system.own)
+            if is_builtin(head, "..") and is_bounded:
+                return builtin("Nat" if isinstance(head.args[0], Num) else "Int")
+            if is_builtin(head, "{}") and head.args and all(isinstance(e, Str) for e in head.args):
+                return builtin("STRING") if to_string else self._add_labels(type_, typed)
+            return map_children(type_, widen)
+
+        return Apply(formula.op, (typed, widen(whole_type)))
+
+    def _add_labels(self, labels: Term, typed: Term) -> Term:
+        """Add the strings that the specification uses like these.  A set with a name is the author's type."""
+        if not is_builtin(labels, "{}"):
+            return labels
+        own = {label.value for label in labels.args if isinstance(label, Str)}
+        sorts = self._sorts.find(typed).list_parts()
+        every = own.union(*(sort.labels for sort in sorts if sort.labels & own))
+        return labels if every == own else builtin("{}", *map(Str, sorted(every)))
+
+    @cached_property
+    def _guards(self) -> list[ConstantGuard]:
+        switches = (c for c, value in self._system.examples.items() if isinstance(value, Boolean))
+        return list_constant_guards(self._system, self._checks, {*self._system.constants} - {*switches})
+
+    def _follows(self, goal: Term, assumed: Sequence[Term]) -> bool:
+        known = self._system.module.definitions  # without the model's definitions of constant operators
+        premises = [as_parsed(f) for f in assumed if IS_FINITE in known or IS_FINITE not in symbols_in(f)]
+        obligation = implication(self._system, conjunction(premises), as_parsed(goal))
+        visible = frozenset(known.keys() & self._system.own.keys())
+        return self._proves(replace(obligation, definitions=known, visible=visible))
+
+
+def _list_constants(formula: Term, system: SystemWithExamples) -> set[Symbol]:
+    return {symbol for symbol in symbols_in(formula, system.own) if symbol.kind is Kind.CONSTANT}

@@ -1,0 +1,180 @@
+r"""Formulas about the members of a family of sets: ``\A s \in Q : term[s] < t`` for a quorum Q.
+
+The families are those that quantifiers of the specification range over, such as ``Quorums(Server)``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import islice
+
+from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.nouns import choose_noun
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import UNDEFINED, NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+
+_MEMBER_SET = fresh("Q")
+_ANY_SET = fresh("S")
+
+
+def find_families(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
+    """Map each term whose value is a family of nonempty sets, such as Quorum, to the union of its sets.
+
+    terms  constant terms; by default the domains of the quantifiers in the next-state relation.
+    """
+    if terms is None:
+        terms = _list_constant_domains(instance.system, ())
+    out: dict[Term, frozenset[object]] = {}
+    for term in dict.fromkeys(terms):
+        with suppress(NotExplored):
+            value = instance.value(term)
+            if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
+                out[term] = frozenset[object]().union(*value)  # type: ignore[arg-type]
+    return out
+
+
+def _list_constant_domains(system: TransitionSystem, formulas: Sequence[Term]) -> Iterator[Term]:
+    """The constant domains of the quantifiers in the next-state relation and in the formulas."""
+    whole = builtin("/\\", system.next, *formulas)
+    used = [s for s in symbols_in(whole, system.definitions) if s in system.definitions]
+    texts = (whole, *(system.definitions[s].body for s in used))
+    domains = (b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds)
+    return (d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions))
+
+
+def find_declared_families(instance: Instance) -> dict[Term, Term]:
+    """Map each declared set to the declared family that covers it: Node to Quorum."""
+    constants = [ref(c) for c in instance.system.constants if not c.arity]
+    families = find_families(instance, constants)
+    return {
+        s: family
+        for family, union in families.items()
+        for s in constants
+        if _evaluates_to(instance, s, union)
+    }
+
+
+def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
+    r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
+    one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
+    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
+    return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
+
+
+def propose_quorum_members(
+    formulas: Iterable[Template], families: Mapping[Term, frozenset[object]], instance: Instance
+) -> Iterator[Template]:
+    """Quantify a parameter of each formula, and of its negation, over the members of a quorum."""
+    for formula in formulas:
+        for bound in formula.parameters:
+            rest = tuple(b for b in formula.parameters if b is not bound)
+            if bound.domain is None or any(b.domain == bound.domain for b in rest):
+                continue
+            for family, members in families.items():
+                if _evaluates_to(instance, bound.domain, members):
+                    for body in (formula.term, builtin("~", formula.term)):
+                        inside = bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
+                        yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
+
+
+def _evaluates_to(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
+    try:
+        return instance.value(domain) == members
+    except NotExplored:
+        return False
+
+
+def guess_family_facts(
+    instances: Sequence[Instance], lemmas: Sequence[Term] = ()
+) -> dict[Term, dict[str, Term]]:
+    r"""Conjecture theorems about each defined family of sets. Keep those that hold in all instances.
+
+    The families are those of the actions and the ``lemmas``.
+    Each fact has a name, such as ``QuorumsOverlap``.
+
+        \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
+        \\A Q \\in Quorums(Server) : Q \\subseteq Server
+    """
+    instance = instances[0]
+    sets = [ref(c) for c in instance.system.constants if not c.arity]
+    out = {}
+    for family, members in find_families(instance, _list_constant_domains(instance.system, lemmas)).items():
+        if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
+            continue  # the module's assumptions say what is known of it
+        one, name = Bound(_MEMBER_SET, family), choose_noun(family) or "Family"
+        facts = {f"{name}Overlap": state_pairwise_intersection(instance.system, family)}
+        for whole in sets:
+            if _evaluates_to(instance, whole, members):
+                within = builtin("\\subseteq", ref(one.symbol), whole)
+                facts[f"{name}Within{choose_noun(whole)}"] = bind(Binder.FORALL, (one,), within)
+                member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
+                facts[f"{choose_noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
+        if (membership := _state_membership(family, instance.system)) is not None:
+            facts[f"{name}Members"] = membership
+        out[family] = {n: f for n, f in facts.items() if _holds_in_all(f, instances)}
+    return out
+
+
+def _holds_in_all(fact: Term, instances: Sequence[Instance]) -> bool:
+    """Whether a constant formula is true in the instances.  An undefined value counts as false."""
+    try:
+        return all(instance.predicate(fact)(()) for instance in instances)
+    except UNDEFINED:
+        return False
+
+
+def _state_membership(family: Term, system: TransitionSystem) -> Term | None:
+    r"""For ``{Q \in D : IsQuorum(Q)}``, that it has each such set.  Actions may call ``IsQuorum`` itself."""
+    body = unfold_head(family, system.own)
+    if not isinstance(body, Bind) or body.binder is not Binder.FILTER or len(body.bounds) > 1:
+        return None
+    test = instantiate(body, (ref(_MEMBER_SET),))
+    if not isinstance(test, Apply) or test.op not in system.own:
+        return None
+    inside = builtin("=>", test, builtin("\\in", ref(_MEMBER_SET), family))
+    return bind(Binder.FORALL, (Bound(_MEMBER_SET, body.bounds[0].domain),), inside)
+
+
+def guess_family_operator_facts(
+    instances: Sequence[Instance], types: Mapping[Symbol, Term]
+) -> dict[Term, dict[str, Term]]:
+    r"""Like ``guess_family_facts``, for operators such as ``Quorums(S)`` with a variable argument.
+
+    \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+    \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    """
+    system = instances[0].system
+    sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
+    out: dict[Term, dict[str, Term]] = {}
+    for operator in _list_operators_on_state(system):
+        family = Apply(operator, (ref(_ANY_SET),))
+        name, one = choose_noun(family) or "Family", Bound(_MEMBER_SET, family)
+        within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        for sort in islice(sorts, 1):
+            facts = {f"{name}Overlap": state_pairwise_intersection(system, family), f"{name}Within": within}
+            every: dict[str, Term] = {
+                n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
+            }
+            if all(_holds_in_all(f, instances) for f in every.values()):
+                out[family] = every
+    return out
+
+
+def _list_operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
+    r"""Operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that Next calls with a state-dependent S."""
+    terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
+    calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
+    for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
+        known = system.definitions[operator]
+        body, subsets = known.body, builtin("SUBSET", ref(known.params[0]))
+        selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
+        if selects and not variables_in(body, system.definitions):
+            yield operator

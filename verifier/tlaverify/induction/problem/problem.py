@@ -1,0 +1,95 @@
+"""The problem that the search solves: a system and a property."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from tlaverify.induction.problem.additions import Additions
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.types import Typing
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.term import Symbol, Term, conjunction
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class ModelStates:
+    """The constants of a TLC model, and some of its states. Without states, the search explores the model."""
+
+    constants: Mapping[Symbol, Value]
+    states: Sequence[Mapping[Symbol, Value]] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """Find an inductive invariant of the system that implies ``goal``.
+
+    name    the goal's name in the module; empty if it has none.
+    plain   a formula without cardinalities that implies the goal (``counting``); None if there is none.
+    steps   actions that all steps must satisfy, too: ``[High!Next]_v`` for a refinement.
+    typing  the type invariant.
+    additions  the assumptions and hints that are not in the module's text.
+    title   what the user calls the goal, if it is not ``name``.
+    related  the other invariants of the model. All of them share instances and atoms.
+    model   reachable states of the user's TLC model, which every lemma must admit.
+    conjectures  state predicates to try as lemmas.
+    """
+
+    system: TransitionSystem
+    goal: Term
+    name: str
+    typing: Typing
+    additions: Additions = field(default_factory=Additions)
+    plain: Term | None = None
+    steps: tuple[Term, ...] = ()
+    title: str = ""
+    related: tuple[Term, ...] = ()
+    model: ModelStates | None = None
+    conjectures: tuple[Term, ...] = ()
+
+    def list_assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
+        """The assumptions that a proof may use, except ``unused``, each with its name or origin.
+
+        The origin is ``--assume``, a file such as ``Queue.cfg``, or the place of an ASSUME of an instantiated
+        module.  The name is empty for an unnamed ASSUME.
+        """
+        from_model = self.from_model
+        for fact in self.system.assumptions:
+            name, statement = fact.hypothesis.name, fact.hypothesis.statement
+            if isinstance(statement, Term) and statement not in unused:
+                place = self.additions.places.get(statement) if statement in from_model else None
+                yield place or self.additions.assumed.get(name, name), statement
+
+    @property
+    def from_model(self) -> tuple[Term, ...]:
+        """The assumptions that come from a TLC configuration."""
+        added = {n for n, origin in self.additions.assumed.items() if origin != "--assume"}
+        found = (f.hypothesis for f in self.system.assumptions if f.hypothesis.name in added)
+        return tuple(h.statement for h in found if isinstance(h.statement, Term))
+
+    @property
+    def stated(self) -> Term:
+        """The goal together with ``steps``."""
+        return conjunction([self.goal, *self.steps])
+
+    @property
+    def searched(self) -> Term:
+        """The property for which the search finds an invariant."""
+        return self.goal if self.plain is None else self.plain
+
+
+def widen_types(problem: Problem, sets: bool = False) -> Problem:
+    """Put Nat in place of intervals, in the types of the variables that hold computed numbers.
+
+    sets  whether to do the same for the elements of sets.
+    """
+    typing, grows = problem.typing, get_dependencies(problem.system).may_grow
+    wider = typing.widen(problem.system.definitions, sets=sets).types
+    types = {v: wider[v] if grows(v) else type_ for v, type_ in typing.types.items()}
+    return replace(problem, typing=typing.with_types(types))
+
+
+class NotSearched(DiagnosticError):
+    """The specification was read, but the search for an invariant cannot begin."""

@@ -1,0 +1,86 @@
+"""Explore a model for a given amount of work.  The cost of a state varies a thousandfold between models."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Final
+
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.question.subject import Subject
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.modelcheck.results import ASSERTIONS
+
+_PROBED_STATES: Final = 20
+"""Enough to take most actions, and few enough to afford in the costliest model."""
+_COSTLY_SECONDS: Final = 0.5
+"""If the first few states take so long, a search cannot afford the hundreds that it needs as evidence."""
+_FIRST_STATES: Final = 500
+"""Most models have these within a tenth of a second."""
+_MAX_GROWTH: Final = 4.0
+_MIN_GROWTH: Final = 1.3
+"""The factors by which a step raises the limit.  Each step repeats the liveness check."""
+
+
+class PacedExploration:
+    """Raises the limit of an exploration in steps, which it chooses by the cost of the states so far.
+
+    limit  the number of states that have been asked for or found.
+    spent  the nominal seconds that they took.
+    is_costly  whether the searches should use a smaller instance.
+    """
+
+    def __init__(self, exploration: Exploration, max_states: int, parallel: bool = False) -> None:
+        """``parallel``: whether to use all jobs.  The work that is counted then depends on their number."""
+        self._parallel = parallel
+        self._exploration, self._max_states = exploration, max_states
+        self.limit = 0
+        self.spent = 0.0
+        self.is_costly = False
+
+    def advance(self, states: int, seconds: float = inf) -> bool:
+        """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
+        states = min(states, self._max_states)
+        growth = min(_MAX_GROWTH, seconds / self.spent) if self.spent else _MAX_GROWTH
+        if self.limit >= states or growth < _MIN_GROWTH:
+            return False
+        self.limit = min(
+            states,
+            int(growth * self.limit) if self.is_costly else max(_FIRST_STATES, int(growth * self.limit)),
+        )
+        began = get_seconds_spent()
+        if not self.spent and self.limit > _PROBED_STATES:
+            self._exploration.explore(_PROBED_STATES, interim=True)
+            self.is_costly = get_seconds_spent() - began > _COSTLY_SECONDS
+            self.limit = _PROBED_STATES if self.is_costly else self.limit
+        self._exploration.explore(self.limit, parallel=self._parallel)
+        self.spent += get_seconds_spent() - began
+        self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
+        if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
+            self.limit = self._max_states
+        return True
+
+    def explore(self, states: int, seconds: float = inf) -> None:
+        """Take all steps up to these limits."""
+        while self.advance(states, seconds):
+            pass
+
+    def list_notes(self) -> tuple[Diagnostic, ...]:
+        """A note if the work has ended the exploration before the limit on states did."""
+        if self.limit >= self._max_states or not self._is_unfinished():
+            return ()
+        name, extent = self._exploration.model.name, self._exploration.coverage.extent
+        message = f"only {extent} of the model in {name} were explored"
+        hint = (
+            "verify check explores further, and would also find a failed Assert or an undefined value there"
+        )
+        return (Diagnostic("weak-check", message, severity="note", hints=(hint,)),)
+
+    def _is_unfinished(self) -> bool:
+        checker = self._exploration.checker
+        return checker is not None and checker.needs_states
+
+
+def has_assertions(subject: Subject) -> bool:
+    """Whether the model calls Assert.  No proof covers that check, so it needs the states."""
+    return ASSERTIONS in (*subject.checks, *(check for check, _ in subject.skipped))

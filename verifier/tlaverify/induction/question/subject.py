@@ -1,0 +1,332 @@
+"""Decide what a question is about: the module, the specification, the TLC model and the checks.
+
+This is decided once, as terms of the user's own modules.  Added assumptions cannot change it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from tlaverify.check.session.find_model import find_model, find_record
+from tlaverify.check.session.snapshot import warnings_of_all
+from tlaverify.check.session.translations import judge_staleness, require_current_translations
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.term import Kind, Level, ref
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.problems import did_you_mean
+from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.readings import FREE_CHOICE
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.language.syntax import ast
+from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
+from tlaverify.models.modelcheck.results import Check, CheckKind
+from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import components, unfold_head
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """A question about the specification in ``file``.
+
+    properties     the names of definitions or theorems.  If there are none, the question is about every check
+                   of the configuration, or else about the first theorem without a proof.
+    specification  the name of the specification; empty for the one that ``read_subject`` finds.
+    typing         the name of the type invariant; empty if it is to be found.
+    assumed, hints  formulas in the module's scope.
+    configuration  the TLC configuration; None for the one beside the module, if there is one.
+    lemmas         formulas in the module's scope that ``verify inductive`` adds to the properties.
+    overrides      what the user changes in the model, on top of the project's settings.
+    property_flag, hint_flag  the flags of the user's command for properties and hints, for messages.
+    """
+
+    file: Path
+    properties: tuple[str, ...] = ()
+    specification: str = ""
+    typing: str = ""
+    assumed: tuple[str, ...] = ()
+    hints: tuple[str, ...] = ()
+    configuration: Path | None = None
+    lemmas: tuple[str, ...] = ()
+    overrides: ModelRecord = NO_OVERRIDES
+    property_flag: str = "--property"
+    hint_flag: str = "--hint"
+
+    def list_roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
+        """The include folders of the model, and then the given ones.  Raises DiagnosticError."""
+        return (*find_record(self.file, self.configuration, self.overrides).include, *given)
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """What a question is about.
+
+    program   the user's modules.  The main one has the specification and all properties.
+    checks    the checks to answer.
+    skipped   the other checks of the configuration, and the other open theorems, each with the reason.
+    warnings  the warnings about the text of all these modules.
+    theorem   the id of the open theorem that gives the check, if nothing else names a property.
+    has_own_init  whether the module's Init replaces an INIT of the model that only restates the invariant.
+    """
+
+    program: Program
+    system: TransitionSystem
+    model: TlcModel | None
+    checks: tuple[Check, ...]
+    skipped: tuple[tuple[Check, str], ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+    theorem: str = ""
+    has_own_init: bool = False
+
+    @property
+    def has_steps_of_model(self) -> bool:
+        """Whether there is a model, and it has the initial predicate and the steps of ``system``."""
+        return self.model is not None and _have_same_steps(self.system, self.model.system())
+
+    @property
+    def differs_from_spec(self) -> bool:
+        """Whether one of the user's modules has a ``Spec`` with other steps."""
+        specs = (own_spec(module) for module in self.program.modules.values() if not module.library)
+        return any(own is not None and not _have_same_steps(own, self.system) for own in specs)
+
+
+def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
+    """The subject of a question.  Raises DiagnosticError if an input cannot be read or a name is unknown.
+
+    A configuration that does not fit is ignored, with a warning, if the user named a property and no
+    configuration.
+    """
+    if question.configuration is not None and not question.configuration.exists():
+        raise UsageProblem(f"there is no file {question.configuration}")
+    snapshot = workspace.snapshot(question.file, roots)
+    if snapshot.program is None:
+        raise DiagnosticError(snapshot.diagnostics)
+    own = snapshot.program
+    require_current_translations(own)
+    try:
+        model = find_model(workspace, question.file, roots, question.configuration, question.overrides)
+        if model is not None:
+            model.checks(model.examples(model.system()))
+    except DiagnosticError as error:
+        if (
+            question.configuration is not None
+            or question.overrides != NO_OVERRIDES
+            or not question.properties
+        ):
+            raise
+        cause = error.diagnostics[0]
+        where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
+        ignored = replace(
+            cause,
+            message=f"searching without a TLC configuration: {cause.message}{where}",
+            severity="warning",
+        )
+        subject = _build_subject(question, own, None)
+        return replace(subject, warnings=(*subject.warnings, ignored))
+    return _build_subject(question, own, model)
+
+
+def _build_subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
+    wider = own if model is None else model.program
+    named = [find_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
+    configured = () if model is None else model.checks(model.system())
+    named = [
+        (check if claimed else _restore_temporal_check(check, own.main, model), claimed)
+        for check, claimed in named
+    ]
+    at_the_end = {c.name: c for c in configured if c.kind is CheckKind.POSTCONDITION}
+    named = [(at_the_end.get(check.name, check), claimed) for check, claimed in named]
+    theorems: list[tuple[str, Check]] = []
+    if not named and not any(c.formula is not None for c in configured):
+        theorems = sorted(_list_open_theorems(own.main), key=lambda t: t[1].kind is not CheckKind.INVARIANT)
+        named = [find_check(own.main, name) for name, _ in theorems[:1]]
+        if not named and model is None and not question.lemmas:
+            names = ", ".join(list_state_predicates(own.main)) or "P"
+            raise _make_refusal(
+                own.main,
+                "no property is named",
+                (f"name a state predicate with {question.property_flag}: {names}",),
+            )
+    system = _choose_system(question, own.main, model, [s for _, s in named if s is not None])
+    checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
+    if model is not None:
+        others = [
+            c for c in model.checks(in_module(system, wider.main)) if c.name not in {n.name for n in checks}
+        ]
+        if question.properties:
+            skipped = [(c, "not selected by --property") for c in others]
+        elif question.specification or _have_same_steps(system, model.system()):
+            checks += tuple(others)
+        else:
+            skipped = [(c, f"{model.name} is about {model.system().name}") for c in configured]
+    why = "only the first theorem without a proof is checked; name the others"
+    skipped += [(check, why) for _, check in theorems[1:] if check not in checks]
+    terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
+    if stub := stub_problem([*terms, *system.assumed], wider.main.definitions):
+        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
+    known = {*own.main.definitions, *own.main.constants, *own.main.variables}
+    needed = (
+        s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)
+    )
+    program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
+    system = in_module(system, program.main)
+    warnings = (
+        *_list_warnings(wider),
+        *_warn_of_other_specification(question, own.main, system, checks),
+        *question_warnings(model, system, checks),
+        *_warn_of_other_kind(checks, configured, model),
+    )
+    theorem = theorems[0][0] if theorems else ""
+    return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
+
+
+def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
+    """The check of ``P == []Q`` as a temporal property, if the model replaces a temporal part of P."""
+    entry = module.scope.lookup(check.name) or (model and model.module.scope.lookup(check.name))
+    if model is None or not isinstance(entry, Defined) or entry.info.level is not Level.TEMPORAL:
+        return check
+    formula = ref(entry.definition.symbol)
+    return Check(CheckKind.PROPERTY, check.name, formula) if model.replaces_temporal(formula) else check
+
+
+def _choose_system(
+    question: Question, module: ModuleInfo, model: TlcModel | None, claimed: Sequence[TransitionSystem]
+) -> TransitionSystem:
+    """The specification that the question is about.
+
+    It is the first of: the one that ``--spec`` names, that of the named theorems, that of the configuration,
+    and the module's own.  But a property that the user names is about the module's ``Spec`` if a
+    configuration that the user did not name has other behaviours, by INIT and NEXT or in another module.
+    """
+    if name := question.specification:
+        home = module if model is None or _has(module, name) else model.module
+        if not _has(home, name):
+            known = [n for n, e in home.exports.items() if isinstance(e, Defined)]
+            raise _make_refusal(
+                home, f"the module has no definition or theorem {name}", did_you_mean(name, known)
+            )
+        return read_system(home, name)
+    if len({system.specification for system in claimed}) > 1:
+        raise _make_refusal(
+            module, "the theorems are about different specifications", ("name one at a time",)
+        )
+    if claimed:
+        return claimed[0]
+    if model is None:
+        return default_system(module)
+    configured, own = model.system(), own_spec(module)
+    beside = Path(model.place.path).stem == module.name and model.configuration.named("specification")
+    if own is None or not question.properties or question.configuration is not None or beside:
+        return configured
+    return configured if _have_same_behaviours(own, configured) else own
+
+
+def _have_same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
+    return (one.init, one.next) == (other.init, other.next)
+
+
+def _have_same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
+    subscripts = [set(components(system.subscript, system.definitions)) for system in (one, other)]
+    return (
+        _have_same_steps(one, other)
+        and {*one.fairness} == {*other.fairness}
+        and subscripts[0] == subscripts[1]
+    )
+
+
+def _warn_of_other_kind(
+    checks: Sequence[Check], configured: Sequence[Check], model: TlcModel | None
+) -> Iterator[Diagnostic]:
+    """A warning if a named predicate is checked in all states, but by TLC only in the initial ones."""
+    invariants = {c.name for c in checks if c.kind is CheckKind.INVARIANT and c not in configured}
+    for check in configured:
+        if model is not None and check.name in invariants and is_about_initial_states(check, model.system()):
+            yield Diagnostic(
+                "other-question",
+                f"{check.name} is checked as an invariant here",
+                severity="warning",
+                notes=(f"{model.name} has it under PROPERTY, where it is about the initial states only",),
+            )
+
+
+def _warn_of_other_specification(
+    question: Question, module: ModuleInfo, system: TransitionSystem, checks: Sequence[Check]
+) -> Iterator[Diagnostic]:
+    """A note if the user may take the answer for one about ``Spec``."""
+    own = None if question.specification else own_spec(module)
+    same = _have_same_behaviours if any(c.kind is CheckKind.PROPERTY for c in checks) else _have_same_steps
+    if own is not None and not same(own, system):
+        yield Diagnostic(
+            "other-question",
+            f"the answers are about {system.name}, not about Spec",
+            (Annotation(own.place),),
+            "note",
+            hints=("--spec Spec selects this one",),
+        )
+
+
+def _has(module: ModuleInfo, name: str) -> bool:
+    theorems = (n for theorem in module.theorems for n in (theorem.id, theorem.name))
+    return module.scope.lookup(name.partition("!")[0]) is not None or name in theorems
+
+
+def find_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem | None]:
+    """The check for a definition or a theorem, and the specification that the theorem is about."""
+    entry = module.scope.lookup(name)
+    if isinstance(entry, Defined) and not entry.definition.params:
+        formula = ref(entry.definition.symbol)
+        if level_of(formula, module.definitions) is Level.ACTION:
+            hint = f"define [][{name}]_vars to say that every step satisfies it"
+            raise _make_refusal(module, f"{name} is an action, not a property", (hint,))
+        return check_of(module, name, formula), None
+    theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
+    if theorem is None:
+        known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
+        raise _make_refusal(
+            module, f"the module has no definition or theorem {name}", did_you_mean(name, known)
+        )
+    if (claim := read_claim(module, theorem)) is not None:
+        shown = next(iter(symbols_under([claim.invariant], {})), None)
+        title = shown.name if shown is not None and claim.invariant == ref(shown) else name
+        return Check(CheckKind.INVARIANT, title, claim.invariant), read_system(module, theorem.id)
+    name = theorem.name or name
+    if (sides := implication(theorem.statement)) is None:
+        raise _make_refusal(module, f"{name} does not claim an invariant", ("Spec => []P does",))
+    return check_of(module, name, sides[1], temporal=True), read_system(module, theorem.id)
+
+
+def _list_open_theorems(module: ModuleInfo) -> Iterator[tuple[str, Check]]:
+    """The id and the check of each theorem ``Spec => Property`` without a proof."""
+    for theorem in module.theorems:
+        if theorem.node.proof is None or isinstance(theorem.node.proof, ast.OmittedProof):
+            with suppress(DiagnosticError):  # it is about no specification
+                yield theorem.id, find_check(module, theorem.id)[0]
+
+
+def list_state_predicates(module: ModuleInfo) -> Iterator[str]:
+    """The names of the module's state predicates, except ``Init``."""
+    library = library_modules()
+    for name, entry in module.exports.items():
+        own = isinstance(entry, Defined) and entry.definition.symbol.scope not in library
+        if own and isinstance(entry, Defined) and not entry.definition.params and name != "Init":
+            body = unfold_head(entry.definition.body, module.definitions)
+            if level_of(body, module.definitions) is Level.STATE and is_formula(body):
+                yield name
+
+
+def _list_warnings(program: Program) -> list[Diagnostic]:
+    """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
+    return sorted(map(judge_staleness, warnings_of_all(program)), key=lambda d: d.code != "stale-translation")
+
+
+def _make_refusal(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:
+    return error_at("usage", message, module.source.place(module.node.span), hints=hints)

@@ -1,0 +1,110 @@
+r"""Split a candidate invariant into the conjuncts that are the rows of its table.
+
+    Inv == TypeOK /\ MsgInv                   gives   TypeOK
+    MsgInv == \A m \in sent : /\ A(m)                 MsgInv_1 == \A m \in sent : A(m)
+                              /\ B(m)                 MsgInv_2 == \A m \in sent : B(m)
+
+The proof shows that the conjuncts are equivalent to the candidate, so nothing here is trusted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from tlaverify.induction.graph.graph import Conjunct
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.types import extract_typing
+from tlaverify.kernel.binders import bind, open_bind
+from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, conjunction, is_builtin
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import called
+from tlaverify.models.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True)
+class CandidateInvariant:
+    """The conjunction of the formulas that the user gave.
+
+    conjuncts  its parts, under names that a proof module can use.
+    opened     the definitions that were expanded to find the parts.
+    types      the names of the conjuncts that give a variable its type.
+    """
+
+    formula: Term
+    conjuncts: tuple[Conjunct, ...]
+    opened: tuple[Symbol, ...]
+    types: tuple[str, ...]
+
+
+def split_candidate(system: TransitionSystem, given: Sequence[tuple[str, Term]]) -> CandidateInvariant:
+    """Split named state predicates. A type invariant stays whole, and a repeated conjunct counts once."""
+    splitter = _Splitter(system)
+    found: dict[Term, Conjunct] = {}
+    printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
+    binders = (t for term in printed for t in subterms(term) if isinstance(t, Bind))
+    taken = {*system.module.scope.names, *(b.symbol.name for t in binders for b in t.bounds)}
+    for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
+        if formula not in found:
+            defined = splitter.name_of(formula) == owner and owner in system.module.scope.names
+            name = owner if defined else pick_unused_name(re.sub(r"\W", "_", owner), taken)
+            taken.add(name)
+            found[formula] = Conjunct(name, formula, defined=defined)
+    types = tuple(c.name for c in found.values() if extract_typing(system, c.formula, "") is not None)
+    whole = conjunction(list(dict.fromkeys(formula for _, formula in given)))
+    return CandidateInvariant(whole, tuple(found.values()), tuple(splitter.opened), types)
+
+
+class _Splitter:
+    def __init__(self, system: TransitionSystem) -> None:
+        self._system, self._names = system, NamesAt(system.module.scope)
+        self.opened: dict[Symbol, None] = {}
+
+    def name_of(self, term: Term) -> str:
+        """The name of the term if it is a definition without arguments; else empty."""
+        defined = isinstance(term, Apply) and not term.args and term.op in self._system.own
+        return called(term.op, self._names) if defined and isinstance(term, Apply) else ""
+
+    def name_parts(self, name: str, formula: Term) -> Iterator[tuple[str, Term]]:
+        """The parts with their names. A part without a name of its own is numbered after its parent."""
+        name = self.name_of(formula) or name
+        parts = [formula] if self._is_type_invariant(formula) else self._expand_into_parts(formula)
+        if parts == [formula]:
+            yield name, formula
+            return
+        for number, part in enumerate(parts, 1):
+            yield from self.name_parts(f"{name}_{number}", part)
+
+    def _expand_call(self, term: Term) -> Term | None:
+        """The expansion of a call, if a proof can name the definition."""
+        if not isinstance(term, Apply) or (definition := self._system.own.get(term.op)) is None:
+            return None
+        named = called(term.op, self._names) and not definition.recursive
+        return expand_call(definition, term.args) if named else None
+
+    def _expand_into_parts(self, term: Term) -> list[Term]:
+        """The parts of the term, or the term itself if it has only one."""
+        if is_builtin(term, "/\\"):
+            parts: list[Term] = []
+            for conjunct in conjuncts(term):
+                parts += [conjunct] if self.name_of(conjunct) else self._expand_into_parts(conjunct)
+            return parts
+        if isinstance(term, Bind) and term.binder is Binder.FORALL:
+            bounds, body = open_bind(term)
+            parts = self._expand_into_parts(body)
+            return [bind(Binder.FORALL, bounds, part) for part in parts] if len(parts) > 1 else [term]
+        if (expansion := self._expand_call(term)) is not None and len(
+            parts := self._expand_into_parts(expansion)
+        ) > 1:
+            assert isinstance(term, Apply)
+            self.opened[term.op] = None
+            return parts
+        return [term]
+
+    def _is_type_invariant(self, term: Term) -> bool:
+        """Whether the term names a conjunction of unnamed formulas, most of which give types."""
+        parts = list(conjuncts(self._expand_call(term) or builtin("TRUE")))
+        typed = sum(extract_typing(self._system, part, "") is not None for part in parts)
+        return 2 * typed > len(parts) and not any(map(self.name_of, parts))

@@ -1,0 +1,198 @@
+"""Find a cell's counterexample to induction, or else the conjuncts that exclude all small ones.
+
+The search begins with few premises. If another conjunct is false in the first state of a counterexample, that
+conjunct becomes a premise, and the search is repeated. The premises that result are nearly minimal. Solvers
+prove much more from them than from the whole candidate.
+
+Source: E. Clarke et al., "Counterexample-guided abstraction refinement", CAV 2000.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum
+from itertools import permutations
+from typing import Final
+
+from tlaverify.explain.counterexample.action import STUTTERING
+from tlaverify.explain.counterexample.finite_search import (
+    SCOPES,
+    Counterexample,
+    find_counterexample,
+    interpretation_of,
+)
+from tlaverify.explain.counterexample.names import with_short_names
+from tlaverify.explain.counterexample.reading import read_counterexample
+from tlaverify.explain.refute import QUICK, Refutation
+from tlaverify.explain.render.text import action_text
+from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.table.conjuncts import CandidateInvariant
+from tlaverify.induction.table.nearby import NearbySearch
+from tlaverify.induction.table.table import list_columns
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.values import Model, Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
+from tlaverify.solvers.incremental import Open
+from tlaverify.solvers.minimal import minimal
+
+_QUICK_BUDGET: Final = 4_000_000
+"""Z3's resource units for a query in the smallest scopes.
+
+That is about a second, which each open cell may cost.
+"""
+
+
+class Scopes(Enum):
+    """Where to search. The values name the failures in the cache."""
+
+    SMALLEST = "smallest scopes"
+    LARGER = "three elements and three numbers, and near reachable states"
+    ALL = "all scopes"
+    """Those of ``verify explain``, and the scopes that the models of solvers suggest."""
+
+
+@dataclass(frozen=True, slots=True)
+class Refinement:
+    """The premises at the end of a search, and its counterexample in which all conjuncts hold, if any."""
+
+    premises: tuple[str, ...]
+    refutation: Refutation | None = None
+
+
+def _coincide(values: Mapping[Symbol, Value], one: Symbol, other: Symbol) -> bool:
+    """Whether the value of ``one`` is the value of ``other``, or an element of it."""
+    if one not in values or other not in values:
+        return False
+    return values[one] in whole if isinstance(whole := values[other], frozenset) else values[one] == whole
+
+
+class CounterexampleSearch:
+    """Searches for counterexamples in the cells of one table.
+
+    where      opens the contexts of Z3.
+    on_search  is called before each search that has not failed before.
+    """
+
+    def __init__(
+        self,
+        system: TransitionSystem,
+        candidate: CandidateInvariant,
+        checker: Checker,
+        where: Open,
+        on_search: Callable[[], None],
+    ) -> None:
+        self._system, self._checker, self._where, self._on_search = system, checker, where, on_search
+        self._formulas: Final = {c.name: c.formula for c in candidate.conjuncts}
+        self._columns: Final = list_columns(system)
+        self._nearby: Final = NearbySearch(system)
+
+    def refine(
+        self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
+    ) -> Refinement:
+        """Add premises until there is no small counterexample, or one in which the whole candidate holds.
+
+        given  further state predicates that the first state must satisfy.
+        """
+        premises = tuple(premises)
+        while (found := self._search(key, premises, scopes, given)) is not None:
+            whole = self.build_obligation(key, self._formulas)
+            meaning = interpretation_of(found, whole)
+            others = () if key.column == 0 else (name for name in self._formulas if name not in premises)
+            false = next((name for name in others if truth(self._formulas[name], meaning) is not True), None)
+            if false is None:
+                if key.column and (apart := [*self._list_separations(found)]):
+                    found = self._search(key, [*self._formulas], Scopes.SMALLEST, [*given, *apart]) or found
+                return Refinement(premises, self._read_refutation(key, whole, found))
+            premises = tuple(name for name in self._formulas if name == false or name in premises)
+        return Refinement(premises)
+
+    def _list_separations(self, found: Counterexample) -> Iterator[Term]:
+        """Formulas that keep model values such as None apart from the other constants, as the TLC model does.
+
+        There are none if the counterexample already keeps them apart.
+        """
+        examples = self._system.examples if isinstance(self._system, SystemWithExamples) else {}
+        pairs = [
+            (one, other)
+            for one, other in permutations(examples, 2)
+            if isinstance(examples[one], Model)
+            and isinstance(examples[other], Model | frozenset)
+            and not _coincide(examples, one, other)
+        ]
+        if any(_coincide(found.constants, *pair) for pair in pairs):
+            for one, other in pairs:
+                relation = "=" if isinstance(examples[other], Model) else "\\in"
+                yield builtin("~", builtin(relation, ref(one), ref(other)))
+
+    def minimise_premises(
+        self, key: CellKey, premises: Sequence[str], kept: Sequence[str]
+    ) -> tuple[str, ...]:
+        """A minimal subset of the premises that includes ``kept`` and leaves no small counterexample."""
+
+        def find_sufficient(needed: list[str], untested: list[str]) -> list[str] | None:
+            fewer = [name for name in premises if name in (*kept, *needed, *untested)]
+            return untested if self._search(key, fewer, Scopes.SMALLEST) is None else None
+
+        needed = minimal((name for name in premises if name not in kept), find_sufficient)
+        return tuple(name for name in premises if name in (*kept, *needed))
+
+    def _search(
+        self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
+    ) -> Counterexample | None:
+        obligation = self.build_obligation(key, premises, given)
+
+        def search() -> Counterexample | None:
+            self._on_search()
+            if scopes is Scopes.ALL:
+                return find_counterexample(obligation, SCOPES, where=self._where)
+            bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
+            found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
+            if found or scopes is Scopes.SMALLEST or self._columns[key.column].action is None:
+                return found
+            target = self._formulas[key.conjunct]
+            invariant = [*given, *(self._formulas[name] for name in premises), target]
+            return self._nearby.find(obligation, invariant, target, key.column - 1)
+
+        return self._checker.search_unless_failed(scopes.value, obligation, search)
+
+    def build_obligation(
+        self, key: CellKey, premises: Iterable[str], given: Sequence[Term] = ()
+    ) -> Obligation:
+        """The statement of a cell, with all assumptions and with all definitions expanded."""
+        system, column, conjunct = self._system, self._columns[key.column], self._formulas[key.conjunct]
+        assumed = [*given, *(self._formulas[name] for name in premises)]
+        if column.action is not None:
+            return consecution(system, column.action, conjunct, assumed)
+        if column.kind == "init":
+            return initiation(system, conjunct)
+        return stuttering_consecution(system, conjunct, assumed)
+
+    def _read_refutation(self, key: CellKey, obligation: Obligation, found: Counterexample) -> Refutation:
+        """Read the counterexample. The action's parameters are its arguments there, not constants."""
+        found, column = with_short_names(obligation, found), self._columns[key.column]
+        system, names = self._system, NamesAt(self._system.module.scope)
+        if (action := column.action) is None:
+            reading = read_counterexample(replace(obligation, names=names), found)
+            return Refutation(found, replace(reading, action=ActionTaken(STUTTERING) if key.column else None))
+        own = {s: v for s, v in found.constants.items() if s not in system.module.scope.declared}
+        constants = {s: v for s, v in found.constants.items() if s not in own}
+        found = replace(found, constants=constants, witnesses=(*own.values(), *found.witnesses))
+        closed = replace(action, parameters=(), formula=action.closed)
+        whole = consecution(system, closed, self._formulas[key.conjunct], [*self._formulas.values()])
+        reading = read_counterexample(replace(whole, names=names), found)
+        taken = reading.action
+        if taken is None or taken.name != action.name:
+            taken = ActionTaken(column.name, tuple(own.values()))
+        is_abridged = action_text(taken) != action_text(taken, whole=True)
+        shown = () if is_abridged else taken.arguments
+        others = ((s.name.partition("$")[0], v) for s, v in own.items() if v not in shown)
+        taken = replace(taken, witnesses=tuple(dict.fromkeys((*others, *taken.witnesses))))
+        return Refutation(found, replace(reading, action=taken))

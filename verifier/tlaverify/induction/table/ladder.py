@@ -1,0 +1,93 @@
+"""The ladder: everything that is tried to decide a cell, the cheapest first.
+
+A *rung* varies the plan of one cell: its citations, its encoding or its effort.  A *sweep* chooses premises
+for the open cells of a table, or refutes them.  The searches for invariants know the premises of their
+lemmas and have their own counterexamples, so their cells climb only the rungs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from itertools import zip_longest
+from typing import Final
+
+from tlaverify.induction.graph import attempts
+from tlaverify.induction.graph.attempts import Depth, Rung
+from tlaverify.induction.graph.prover import CellProver
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.table.premises import PremiseSearch
+
+_FEW_CELLS: Final = 36
+"""So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
+
+
+@dataclass(frozen=True, slots=True)
+class Sweep:
+    """``only_large``: whether a table with few cells skips it."""
+
+    name: str
+    run: Callable[[PremiseSearch], None]
+    only_large: bool = False
+
+
+LADDER: Final[tuple[Rung | Sweep, ...]] = (
+    # One step for a whole column encodes its action only once.
+    Sweep("columns", PremiseSearch.prove_columns, only_large=True),
+    # After an edit, most plans of the last run still work, and their results are cached.
+    Sweep("remembered", PremiseSearch.prove_remembered, only_large=True),
+    # Assuming all conjuncts takes less time than the circuits that select premises.
+    Sweep("plain", PremiseSearch.prove_plainly, only_large=True),
+    # An action may need the facts about folds and choices, or be slowed down by them.
+    Rung("operator-facts", Depth.GLANCE, attempts.toggle_operator_facts),
+    # With types, one set of candidates may get several symbols, so that its facts do not match.
+    Rung("untyped-choices", Depth.BRIEF, attempts.encode_choices_without_types),
+    # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
+    Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
+    # Most open cells are false or lack a premise, and a small counterexample shows which.
+    Sweep("smallest-scopes", PremiseSearch.refine_in_smallest_scopes),
+    # If the typed encoding gives up at once, the untyped one is quick, too.
+    Rung("untyped", Depth.BRIEF, attempts.encode_without_types),
+    # Theorems about quorums yield new members without end, unless the encoding has a horizon.
+    Rung("horizons", Depth.BRIEF, attempts.bound_instances),
+    # More effort cannot prove a cell that needs a type invariant which the candidate lacks.
+    Sweep("missing-types", PremiseSearch.blame_missing_types),
+    # Some counterexamples need three elements, or values that only a behaviour builds.
+    Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
+    # The library's theorems about sizes slow down the cells that do not need them.
+    Rung("triggered-facts", Depth.PATIENT, attempts.cite_triggered_facts),
+    # A solver that ran out of resources may only need more.
+    Rung("longer", Depth.PATIENT, attempts.wait_longer),
+    # Premises that suffice in small instances may not suffice in all.
+    Rung("all-premises", Depth.PATIENT, attempts.assume_all_conjuncts),
+    # Another solver or encoding may succeed quickly.
+    Rung("most-passes", Depth.THOROUGH, attempts.run_most_passes),
+    # A needless premise can mislead the solvers, but finding it takes a search for each.
+    Sweep("fewest-conjuncts", PremiseSearch.prove_from_fewest_conjuncts),
+    # The rows that are finished by now may imply an open one.
+    Sweep("all-conjuncts", PremiseSearch.prove_from_all_conjuncts, only_large=True),
+    # A false cell would waste the whole budget of the next row.
+    Sweep("all-scopes", PremiseSearch.refute_in_all_scopes),
+    # A cell is unknown only if it fails with the budget of an ordinary step.
+    Rung("all-passes", Depth.FULL, attempts.run_all_passes),
+    # The last few cells may need a proof of several steps, which takes seconds to find.
+    Sweep("proof-search", PremiseSearch.search_proofs),
+)
+"""``python -m bench ablate`` measures the rows by their names."""
+
+
+def decide_cells(cells: PremiseSearch) -> None:
+    """Take the open cells of a table up the ladder.  Raises KeyboardInterrupt."""
+    cells.plan_cells()
+    for row, following in zip_longest(LADDER, LADDER[1:]):
+        if isinstance(row, Sweep):
+            if len(cells.keys) > _FEW_CELLS or not row.only_large:
+                row.run(cells)
+        elif not isinstance(following, Rung):
+            # A sweep may have changed a plan, so this begins at the lowest rung.  It repeats no attempt.
+            cells.prove_open(row.depth)
+
+
+def make_cell_prover(trials: CellTrials) -> CellProver:
+    """A prover that climbs the rungs of the ladder."""
+    return CellProver(trials, [row for row in LADDER if isinstance(row, Rung)])

@@ -1,0 +1,34 @@
+"""The options of ``check_candidate``."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+from tlaverify.check.session.caching import Caches
+from tlaverify.induction.graph.prover import StepSearch
+from tlaverify.induction.table.table import LiveCells
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveOptions:
+    """How to check a candidate.
+
+    roots       the folders in which to find modules, after that of the specification.
+    max_states  the number of states to explore in the TLC model, and in each small instance.  If None,
+                the model is explored briefly, unless the answer depends on it.
+    proof_file  where the proof module would stand; it is not written. None: beside the module.
+    cache       the results of earlier runs; None if there is no cache.
+    status      is called often with a line about the progress. It may raise KeyboardInterrupt.
+    on_cells    is called with the cells so far, before ``status`` reports their number.
+    prove_steps  the search for the few cells that the solvers leave open; None to do without.
+    """
+
+    roots: tuple[Path, ...] = ()
+    max_states: int | None = None
+    proof_file: Path | None = None
+    cache: Caches | None = None
+    status: Callable[[str], None] = lambda _: None
+    on_cells: Callable[[LiveCells], None] = lambda _: None
+    prove_steps: StepSearch | None = None

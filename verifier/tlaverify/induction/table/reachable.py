@@ -1,0 +1,75 @@
+"""Find out which conjuncts are false in reachable states."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.opening import open_exploration
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Bind
+from tlaverify.models.modelcheck.decision import ModelAnswer
+from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.resources import ONE_PROCESS
+from tlaverify.models.modelcheck.results import Check, Finding, Status
+from tlaverify.models.systems.system import TransitionSystem
+
+_UNBOUNDED_DIVISOR: Final = 10
+"""A conjunct that quantifies over all numbers is tested in fewer states: each costs some milliseconds."""
+
+
+def find_violations(
+    context: QuestionContext,
+    system: TransitionSystem,
+    checks: Sequence[Check],
+    max_states: int,
+    violated: Callable[[ModelAnswer], None],
+) -> None:
+    """Explore the TLC model and then small instances, and call ``violated`` once for each false check.
+
+    system      the subject's system with all assumptions.
+    max_states  the number of states in each exploration.
+
+    Raises KeyboardInterrupt.
+    """
+    open_ = set(checks)
+
+    def report(check: Check, finding: Finding) -> None:
+        if check in open_ and finding.status is Status.VIOLATED and finding.violation is not None:
+            open_.remove(check)
+            violated(ModelAnswer(check, finding))
+
+    def show_status(*_: object) -> None:
+        context.status("exploring small instances")
+
+    unbounded = [check for check in checks if _ranges_over_numbers(check, system)]
+    bounded = [check for check in checks if check not in unbounded]
+    for group, limit in ((bounded, max_states), (unbounded, max(max_states // _UNBOUNDED_DIVISOR, 1))):
+        if group and context.subject.model is not None:
+            _check_model(context, group, limit, report)
+        if left := [check for check in group if check in open_]:
+            show_status()
+            check_small_instances(system, left, limit, on_violation=report, on_explored=show_status)
+
+
+def _check_model(
+    context: QuestionContext, checks: Sequence[Check], limit: int, report: Callable[[Check, Finding], None]
+) -> None:
+    subject = replace(context.subject, checks=tuple(checks), skipped=())
+    listener = ExplorationListener(report, context.status)
+    opened = open_exploration(
+        context.question, subject, context.workspace, context.roots, listener, resources=ONE_PROCESS
+    )
+    if opened.exploration is not None:
+        opened.exploration.finish(limit, {})
+
+
+def _ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
+    assert check.formula is not None
+    terms = (t for whole in reached([check.formula], system.own) for t in subterms(whole))
+    domains = (b.domain for t in terms if isinstance(t, Bind) for b in t.bounds if b.domain is not None)
+    return any(s.name in ("Nat", "Int") for domain in domains for s in symbols_in(domain, system.own))

@@ -1,0 +1,95 @@
+"""Read the candidate invariant of a question, and refuse what cannot be one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.subject import Question, Subject, list_state_predicates, read_subject
+from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
+from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.start import starts_from_candidate, with_own_init
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.term import Level, Term
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.systems.system import TransitionSystem
+
+
+def read_candidate(
+    question: Question, prover: Prover, options: InductiveOptions, workspace: Workspace
+) -> tuple[QuestionContext, list[tuple[str, Term]]]:
+    """The context, and the named formulas: the invariants, and then the lemmas.  Raises DiagnosticError."""
+    lemmas = [split_lemma(text) for text in question.lemmas]
+    hints = tuple(formula for _, formula in lemmas)
+    question = replace(question, hints=hints, property_flag="--invariant", hint_flag="--lemma")
+    subject = read_subject(question, workspace, options.roots)
+    invariants = _list_invariants(question, subject)
+    if not question.specification and starts_from_candidate(subject.system, [f for _, f in invariants]):
+        subject = with_own_init(subject)
+    _require_new_module(options.proof_file, subject)
+    context = QuestionContext(
+        question,
+        subject,
+        workspace,
+        prover,
+        options.roots,
+        proof_file=options.proof_file,
+        status=options.status,
+    )
+    system, additions = context.assume_model()
+    require_new_names(question.lemmas, system.module, workspace)
+    _require_predicates(question, system, additions.hints)
+    names = (name or f"Lemma{number}" for number, (name, _) in enumerate(lemmas, 1))
+    return context, [*invariants, *zip(names, additions.hints, strict=True)]
+
+
+def _require_new_module(file: Path | None, subject: Subject) -> None:
+    """Raise DiagnosticError if the proof module cannot have the name of this file."""
+    if file is None:
+        return
+    own = subject.program.modules
+    if is_keyword(file.stem):
+        why = "is a keyword"
+    elif file.stem in library_modules():
+        why = "is a library module"
+    elif file.stem in own or any(file.resolve() == Path(module.path).resolve() for module in own.values()):
+        why = "is a module of the specification"
+    else:
+        return
+    message = f"the proof cannot be written to {file}: {file.stem} {why}"
+    raise DiagnosticError([Diagnostic("usage", message, hints=("name another file",))])
+
+
+def list_left_out(question: Question, subject: Subject) -> Iterator[tuple[str, str]]:
+    """If the user names no invariant, the other properties and open theorems, each with the reason."""
+    if not question.properties:
+        others = (c for c in subject.checks if c.kind is not CheckKind.INVARIANT and c.formula is not None)
+        yield from ((c.name, "only invariants are checked; use verify infer") for c in others)
+        yield from ((c.name, why) for c, why in subject.skipped if c.formula is not None)
+
+
+def _list_invariants(question: Question, subject: Subject) -> list[tuple[str, Term]]:
+    """The state predicates among the subject's checks. Raises DiagnosticError if there are none."""
+    module = subject.program.main
+    found = [(c.name, c.formula) for c in subject.checks if c.kind is CheckKind.INVARIANT and c.formula]
+    others = [c.name for c in subject.checks if c.kind is not CheckKind.INVARIANT and question.properties]
+    if others or not (found or question.lemmas):
+        message = f"{others[0]} is not a state predicate" if others else "no invariant is named"
+        hint = f"name a state predicate with --invariant: {', '.join(list_state_predicates(module)) or 'Inv'}"
+        raise error_at("usage", message, module.source.place(module.node.span), hints=(hint,))
+    return found
+
+
+def _require_predicates(question: Question, system: TransitionSystem, lemmas: Sequence[Term]) -> None:
+    """Raise DiagnosticError unless each lemma is a state predicate."""
+    for text, formula in zip(question.lemmas, lemmas, strict=True):
+        if level_of(formula, system.definitions) > Level.STATE:
+            hint = "a lemma has no primes and no temporal operators"
+            message = f"--lemma {text}: this is not a state predicate"
+            raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])

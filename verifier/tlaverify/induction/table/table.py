@@ -1,0 +1,205 @@
+"""The answer of ``verify inductive``: a table of conjuncts and actions."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from enum import Enum
+from typing import Final, Literal, TypeAlias
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.induction.question.subject import Question, Subject
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.modelcheck.decision import ModelAnswer
+from tlaverify.models.systems.system import Action, TransitionSystem
+
+NOT_REACHED: Final = "not reached"
+"""The reason of a cell that no solver had tried when the run was interrupted."""
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """The initial predicate, an action, or the stuttering step. Names are unique in a table."""
+
+    name: str
+    kind: Literal["init", "action", "stuttering"]
+    action: Action | None = None
+
+
+class CellStatus(Enum):
+    """The answers in a cell. The values are their names in JSON."""
+
+    PROVED = "proved"
+    COUNTEREXAMPLE = "counterexample"
+    UNKNOWN = "unknown"
+
+
+LiveCells: TypeAlias = dict[str, list[CellStatus | None]]
+"""The rows of an unfinished table, by conjunct.  None marks a cell that is not reached yet."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """Whether Init implies a conjunct, or an action preserves it in all states that satisfy the candidate.
+
+    formula     the statement of the cell as TLA+ text.
+    premises    the names of the conjuncts that the proof assumes before the step.
+    refutation  a state or a step that the evaluator has confirmed.
+    reason      why the answer is unknown.
+    """
+
+    conjunct: str
+    column: Column
+    status: CellStatus
+    formula: str
+    premises: tuple[str, ...] = ()
+    refutation: Refutation | None = None
+    reason: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ConjunctRow:
+    """A conjunct with a cell for each column.
+
+    formula   the conjunct as TLA+ text; it may have several lines.
+    defined   whether the module defines ``name``.
+    violated  the behaviour that leads to a state in which the conjunct is false; None if none was found.
+    """
+
+    name: str
+    formula: str
+    defined: bool
+    cells: tuple[Cell, ...]
+    violated: ModelAnswer | None = None
+
+    @property
+    def is_false(self) -> bool:
+        """Whether the conjunct is false in a reachable state, which may be an initial state."""
+        return self.violated is not None or self.cells[0].status is CellStatus.COUNTEREXAMPLE
+
+
+@dataclass(frozen=True, slots=True)
+class ModelOutcome:
+    """The result of exploring the TLC model. At most one of the first three fields is not empty.
+
+    violated  the invariants and lemmas that are false in the model, and its faults.
+    failure   why the model cannot be checked.
+    extent    the states in which the candidate is true, such as ``all 12 states``, if no proof covers them.
+    replaced  the definitions under the specification and the candidate that the model replaces.
+    """
+
+    violated: tuple[ModelAnswer, ...] = ()
+    failure: str = ""
+    extent: str = ""
+    replaced: tuple[str, ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class InvarianceClaim:
+    """The texts in ``specification => []goal``, and of each conjunct; empty if the module defines it."""
+
+    specification: str
+    goal: str
+    definitions: Mapping[str, str]
+
+
+class Inductiveness(Enum):
+    """What a table amounts to. The values are their names in JSON."""
+
+    INDUCTIVE = "inductive"
+    VACUOUS = "vacuous"
+    """The candidate is proved inductive, but the specification seems to have no initial state."""
+    STEP_ONLY = "step only"
+    """All cells are proved, but the initial predicate is the candidate itself."""
+    MODEL_NOT_CHECKED = "model not checked"
+    """The candidate is proved inductive, but the TLC model cannot be checked."""
+    FALSE = "false"
+    NOT_INDUCTIVE = "not inductive"
+    UNKNOWN = "unknown"
+    INTERRUPTED = "interrupted"
+
+
+@dataclass(frozen=True, slots=True)
+class InductionTable:
+    """The answers for a candidate invariant.
+
+    title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.
+    invariants   the names of the definitions in the candidate.
+    assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
+    untyped      the variables to which the candidate gives no type.
+    types        the flag and the value that would add a type invariant; empty if none is known.
+    unsaid       assumptions that such specifications often take for granted, and that this one lacks.
+    proof        the text of the proof module; None unless every cell is proved, the certificate holds,
+                 and the TLC model has no violation.
+    objection    why there is no proof although every cell is proved.
+    asked        the number of obligations that went to the solvers, and of searches for counterexamples.
+    in_model     the result of exploring the TLC model.
+    left_out     the properties and theorems that the question does not cover, each with the reason.
+    fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
+    step_only    whether the initial predicate only restates the candidate.
+    """
+
+    question: Question
+    subject: Subject
+    title: str
+    invariants: tuple[str, ...]
+    columns: tuple[Column, ...]
+    rows: tuple[ConjunctRow, ...]
+    claim: InvarianceClaim
+    assumptions: tuple[tuple[str, str], ...] = ()
+    untyped: tuple[str, ...] = ()
+    types: tuple[str, ...] = ()
+    unsaid: tuple[str, ...] = ()
+    proof: str | None = None
+    objection: str = ""
+    vacuous: bool = False
+    warnings: tuple[Diagnostic, ...] = ()
+    interrupted: bool = False
+    asked: int = 0
+    in_model: ModelOutcome = ModelOutcome()
+    left_out: tuple[tuple[str, str], ...] = ()
+    fixed_sizes: tuple[str, ...] = ()
+    step_only: bool = False
+
+    @property
+    def false_names(self) -> list[str]:
+        """The conjuncts, invariants and lemmas that are false in a reachable state."""
+        in_model = (a.check.name for a in self.in_model.violated if a.check.formula is not None)
+        return [*dict.fromkeys((*(row.name for row in self.rows if row.is_false), *in_model))]
+
+    @property
+    def replaced(self) -> tuple[str, ...]:
+        return self.in_model.replaced
+
+    def select_cells(self, status: CellStatus) -> Iterator[Cell]:
+        """The cells with this status, row by row."""
+        return (cell for row in self.rows for cell in row.cells if cell.status is status)
+
+    @property
+    def conclusion(self) -> Inductiveness:
+        if self.interrupted:
+            return Inductiveness.INTERRUPTED
+        if self.false_names or self.in_model.violated:
+            return Inductiveness.FALSE
+        if self.proof is not None and self.step_only:
+            return Inductiveness.STEP_ONLY
+        if self.proof is not None and self.in_model.failure:
+            return Inductiveness.MODEL_NOT_CHECKED
+        if self.proof is not None:
+            return Inductiveness.VACUOUS if self.vacuous else Inductiveness.INDUCTIVE
+        refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
+        return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
+
+
+def list_columns(system: TransitionSystem) -> tuple[Column, ...]:
+    """Init, the actions and the stuttering step. Actions with the same name are numbered."""
+    total = Counter(["Init", "stuttering", *(action.name for action in system.actions)])
+    seen: Counter[str] = Counter()
+    actions = []
+    for action in system.actions:
+        seen[action.name] += 1
+        number = f"#{seen[action.name]}" if total[action.name] > 1 else ""
+        actions.append(Column(action.name + number, "action", action))
+    return Column("Init", "init"), *actions, Column("stuttering", "stuttering")

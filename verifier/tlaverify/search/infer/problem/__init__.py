@@ -1,6 +1,0 @@
-"""The input of invariant inference: a transition system, a safety property and a type invariant.
-
-Types: ``Problem``, ``Typing``, ``Atom``, ``Sort``.
-
-Source: Lamport, "Specifying Systems" (2002), sections 3.1 and 5.7, for type invariants and induction.
-"""
