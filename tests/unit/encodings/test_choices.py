@@ -8,7 +8,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
-from tlaverify.encodings.finite.combine import Combine
+from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.encodings.finite.symbolic import Choice
 from tlaverify.models.evaluate.compare import equal
 from tlaverify.models.evaluate.values import Model, Undefined, Value, function
@@ -43,7 +43,7 @@ def value_of(lit: Lit, circuit: Circuit, inputs: dict[Lit, bool]) -> bool:
 def test_equal(left: list[Value], right: list[Value]) -> None:
     circuit = Circuit()
     a, b = (dict(zip(values, circuit.one_of(len(values)), strict=True)) for values in (left, right))
-    formula = Combine(circuit).equal(Choice(a), Choice(b))
+    formula = Grounder(circuit, {}, ()).equal(Choice(a), Choice(b))
     for bits in product((False, True), repeat=len(circuit.inputs)):
         inputs = dict(zip(circuit.inputs, bits, strict=True))
         v, w = (next(x for x, lit in c.items() if value_of(lit, circuit, inputs)) for c in (a, b))

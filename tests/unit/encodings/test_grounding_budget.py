@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from tlaverify.encodings.finite.circuit import Circuit
-from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
 

@@ -104,6 +104,10 @@ class IncrementalSolver:
             raise KeyboardInterrupt
         return answer
 
+    def read_core(self) -> str:
+        """The assumed literals that the last ``unsat`` has needed, as SMT-LIB text."""
+        return self._context.execute("(get-unsat-core)")
+
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
         """Return the Boolean constants in ``names`` that are true in the last model."""
         output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""

@@ -1,12 +1,15 @@
 """Boolean circuits with shared nodes, written as SMT-LIB.
 
 Nodes are simplified when they are made.  Simplification knows that exactly one literal of each ``one_of``
-group is true.
+group is true.  A circuit may also have integer nodes; only an SMT solver can then decide it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import operator
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
+from itertools import pairwise
+from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 
@@ -16,6 +19,18 @@ Lit = int
 TRUE: Lit = 1
 FALSE: Lit = -1
 _GATES_PER_CHARGE = 1_000
+
+_ARITHMETIC: Final[Mapping[str, Callable[..., int]]] = {
+    "+": operator.add,
+    "-": operator.sub,
+    "*": operator.mul,
+    "div": lambda a, b: a // b if b > 0 else 0,  # TLA+ has no other divisors
+    "mod": lambda a, b: a % b if b > 0 else 0,
+    "ite": lambda test, a, b: a if test else b,
+    "<=": operator.le,
+    "=": operator.eq,
+}
+"""The operators of integer nodes, by their names in SMT-LIB.  The last two give literals."""
 
 
 class Circuit:
@@ -35,7 +50,13 @@ class Circuit:
         self._work = work
         self._calls = 0
         self._groups: dict[Lit, frozenset[Lit]] = {}
+        self._covers: set[frozenset[Lit]] = set()
+        self._ranks: dict[Lit, tuple[list[Lit], int]] = {}
+        self._by_operands: dict[tuple[str, tuple[int, ...]], int] = {}
         self.inputs: list[Lit] = []
+        self.integer_inputs: list[int] = []
+        self.numerals: dict[int, int] = {}
+        self.arithmetic: dict[int, tuple[str, tuple[int, ...]]] = {}
 
     def __len__(self) -> int:
         return self._next
@@ -45,6 +66,26 @@ class Circuit:
         lit = self._fresh()
         self.inputs.append(lit)
         return lit
+
+    def new_integer(self) -> int:
+        """A node that may be any integer."""
+        self.integer_inputs.append(self._fresh())
+        return self.integer_inputs[-1]
+
+    def numeral(self, number: int) -> int:
+        key = "numeral", (number,)
+        if key not in self._by_operands:
+            self._by_operands[key] = node = self._fresh()
+            self.numerals[node] = number
+        return self._by_operands[key]
+
+    def compute(self, name: str, *operands: int) -> int:
+        """The node for an operator of ``_ARITHMETIC``."""
+        key = name, operands
+        if key not in self._by_operands:
+            self._by_operands[key] = node = self._fresh()
+            self.arithmetic[node] = key
+        return self._by_operands[key]
 
     def _fresh(self) -> Lit:
         if self._next > self._limit:
@@ -99,7 +140,50 @@ class Circuit:
         return True
 
     def or_(self, parts: Iterable[Lit]) -> Lit:
-        return -self.and_([-p for p in parts])
+        cases = [p for p in parts if p != FALSE]
+        if len(cases) > 1 and cases[0] in self._ranks and (between := self._join_counts(cases)):
+            return between
+        return -self.and_([-p for p in cases])
+
+    def covers(self, cases: Iterable[Lit]) -> bool:
+        """Whether one of the literals is known to be true in every model."""
+        own = frozenset(cases) - {FALSE}
+        return TRUE in own or own in self._covers or (len(own) == 2 and sum(own) == 0)
+
+    def note_cover(self, cases: Iterable[Lit]) -> None:
+        """Record that one of the literals is true in every model.  A solver would have to find that out."""
+        self._covers.add(frozenset(cases) - {FALSE})
+
+    def any_case(self, cases: Sequence[Lit]) -> Lit:
+        """Like ``or_``, but it uses the recorded covers."""
+        return TRUE if self.covers(cases) else self.or_(cases)
+
+    def count(self, counted: Iterable[Lit]) -> list[Lit]:
+        """For each n, the literal that says that exactly n of the literals are true.
+
+        Source: C. Sinz, "Towards an optimal CNF encoding of Boolean cardinality constraints", CP 2005.
+        """
+        at_least = [TRUE, FALSE]
+        for lit in counted:
+            grown = (self.or_((more, self.and_((fewer, lit)))) for fewer, more in pairwise(at_least))
+            at_least = [TRUE, *grown, FALSE]
+        exactly = [self.and_((reached, -exceeded)) for reached, exceeded in pairwise(at_least)]
+        self._ranks.update((lit, (at_least, n)) for n, lit in enumerate(exactly))
+        self.note_cover(exactly)
+        return exactly
+
+    def _join_counts(self, cases: Sequence[Lit]) -> Lit | None:
+        """Write "3, 4 or 5" as "at least 3, and not at least 6", on which a solver propagates far better."""
+        at_least, first = self._ranks[cases[0]]
+        for n, lit in enumerate(cases, first):
+            rank = self._ranks.get(lit)
+            if rank is None or rank[0] is not at_least or rank[1] != n:
+                return None
+        return self.and_((at_least[first], -at_least[first + len(cases)]))
+
+    def operands(self, node: int) -> tuple[int, ...]:
+        """The literals and integer nodes from which a node is computed."""
+        return self.arithmetic[node][1] if node in self.arithmetic else self._gates.get(node, ())
 
     def iff(self, a: Lit, b: Lit) -> Lit:
         if a in (b, -b):
@@ -120,36 +204,80 @@ class Circuit:
             out.append(self.and_([b if n >> i & 1 else -b for i, b in enumerate(bits)]))
         # the last literal represents all remaining codes
         out.append(self.and_([-lit for lit in out]))
+        self.note_cover(out)
         if count > 2:
             every = frozenset(out)
             self._groups.update((lit, every) for lit in out)
         return out
 
-    def script(self, asserted: Sequence[Lit], written: set[int] | None = None) -> str:
+    def script(
+        self, asserted: Sequence[Lit], written: set[int] | None = None, named: Sequence[Lit] = ()
+    ) -> str:
         """SMT-LIB text that declares every input and asserts the literals.
 
         written  the nodes that earlier scripts of this circuit have declared.  They are not declared again,
                  and the nodes of this script are added.
+        named    further literals to define.
         """
         written = set() if written is None else written
         reached: set[int] = set()
-        stack = [abs(a) for a in asserted]
+        stack = [abs(a) for a in (*asserted, *named)]
         while stack:
             n = stack.pop()
             if n in reached or n in written:
                 continue
             reached.add(n)
-            stack.extend(abs(p) for p in self._gates.get(n, ()))
+            stack.extend(abs(p) for p in self.operands(n))
         lines = [f"(declare-const {name_of(i)} Bool)" for i in self.inputs if i not in written]
-        written.update(self.inputs)
+        lines += (f"(declare-const {name_of(i)} Int)" for i in self.integer_inputs if i not in written)
+        written.update(self.inputs, self.integer_inputs)
         for gate in sorted(reached):
             parts = self._gates.get(gate)
             if parts is not None:
                 lines.append(f"(declare-const {name_of(gate)} Bool)")
                 lines.append(f"(assert (= {name_of(gate)} (and {' '.join(map(name_of, parts))})))")
-                written.add(gate)
+            elif gate in self.arithmetic:
+                name, operands = self.arithmetic[gate]
+                lines.append(f"(declare-const {name_of(gate)} {'Bool' if name in ('<=', '=') else 'Int'})")
+                lines.append(f"(assert (= {name_of(gate)} ({name} {' '.join(map(self._show, operands))})))")
+            written.add(gate)
         lines.extend(f"(assert {name_of(a)})" for a in asserted)
         return "\n".join(lines) + "\n"
+
+    def _show(self, operand: int) -> str:
+        number = self.numerals.get(operand)
+        if number is None:
+            return name_of(operand)
+        return str(number) if number >= 0 else f"(- {-number})"
+
+
+class Assignment:
+    """The values of all nodes, given the ``true`` inputs and the integer inputs.  Missing integers are 0."""
+
+    def __init__(self, circuit: Circuit, true: Set[Lit], integers: Mapping[int, int] | None = None) -> None:
+        self._circuit: Final = circuit
+        self.true: Final = true
+        self.known: Final[dict[int, int]] = {TRUE: 1, **(integers or {})}
+
+    def holds(self, lit: Lit) -> bool:
+        return bool(self.evaluate(abs(lit))) == (lit > 0)
+
+    def evaluate(self, root: int) -> int:
+        """The value of a node; 1 or 0 for a Boolean one."""
+        circuit, known, todo = self._circuit, self.known, [root]
+        while root not in known:  # no recursion: the circuit of a long behaviour is deep
+            node = todo[-1]
+            operands = circuit.operands(node)
+            if missing := [abs(o) for o in operands if abs(o) not in known]:
+                todo += missing
+                continue
+            values = [known[o] if o > 0 else not known[-o] for o in operands]
+            if node in circuit.arithmetic:
+                known[node] = _ARITHMETIC[circuit.arithmetic[node][0]](*values)
+            else:
+                known[node] = all(values) if operands else circuit.numerals.get(node, node in self.true)
+            todo.pop()
+        return int(known[root])
 
 
 def name_of(lit: Lit) -> str:

@@ -1,291 +1,359 @@
-"""Merge, compare and expand symbolic values."""
+"""Join formulas, merge symbolic values, and list the concrete values that one may have."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from itertools import product
+from math import inf, prod
+from typing import Final, TypeVar
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.symbolic import (
+    Cases,
     Choice,
-    Space,
+    Elements,
+    ListedSet,
     Symbolic,
     SymbolicFunction,
+    SymbolicInt,
     SymbolicSet,
     Ternary,
+    TooLarge,
+    negate,
+    or_undefined,
+    split,
+    two_valued,
 )
-from tlaverify.models.evaluate import compare
-from tlaverify.models.evaluate.kinds import all_alike
+from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.show import tabulate
-from tlaverify.models.evaluate.values import (
-    ORDER,
-    FiniteFunction,
-    LazyFunction,
-    LazySet,
-    Undefined,
-    Value,
-    function,
-    pairs,
-)
-from tlaverify.models.evaluate.work import Work
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, LazyFunction, Value, function, pairs
 
-_MAX_ELEMENTS = 6_000
+T = TypeVar("T")
 
+MAX_ELEMENTS: Final = 6_000
+"""No more values are listed.  Each costs at least a gate."""
+_MAX_WHOLE: Final = 64
+"""So many concrete values of different shapes stay whole.  That keeps the fields of a message together."""
+_MAX_PER_ELEMENT: Final = 256
+"""An element with more possible values makes its set a ``ListedSet``."""
 
-class TooLarge(Exception):
-    """A value has too many alternatives to list."""
+SETS: Final = (frozenset, SymbolicSet, ListedSet)
+FUNCTIONS: Final = (tuple, values.Function, SymbolicFunction)
+_Branches = Sequence[tuple[Lit, Symbolic]]
 
 
 class Combine:
-    """Operations on symbolic values over one circuit."""
+    """Operations on symbolic values over one circuit.
+
+    window  the values of a ``SymbolicInt`` where they must be listed.  Outside it, the result is undefined.
+    """
 
     def __init__(self, circuit: Circuit) -> None:
-        self.circuit = circuit
-        self._work = Work(steps=10**9)
-
-    def exact(self, lit: Lit) -> Ternary:
-        return Ternary(lit, -lit)
+        self.circuit: Final = circuit
+        self.window: Sequence[int] = ()
+        self._structures: Final[dict[Choice, Symbolic | None]] = {}
 
     def all_of(self, parts: Iterable[Ternary]) -> Ternary:
-        fs = list(parts)
-        holds = self.circuit.and_(f.holds for f in fs)
-        if all(f.fails == -f.holds for f in fs):
+        formulas = list(parts)
+        holds = self.circuit.and_([f.holds for f in formulas])
+        if all(f.fails == -f.holds for f in formulas):
             return Ternary(holds, -holds)
-        return Ternary(holds, self.circuit.or_(f.fails for f in fs))
+        return Ternary(holds, self.circuit.or_(f.fails for f in formulas))
 
     def any_of(self, parts: Iterable[Ternary]) -> Ternary:
-        inner = self.all_of(negate(f) for f in parts)
-        return negate(inner)
+        return negate(self.all_of(map(negate, parts)))
 
-    def under(self, guard: Lit, f: Ternary) -> Ternary:
-        """``guard /\\ f`` for a guard that is always defined."""
-        return self.all_of((self.exact(guard), f))
+    def under(self, guard: Lit, formula: Ternary) -> Ternary:
+        """``guard /\\ formula``."""
+        return formula if guard == TRUE else self.all_of((two_valued(guard), formula))
+
+    def implied(self, guard: Lit, formula: Ternary) -> Ternary:
+        """``guard => formula``."""
+        return negate(self.under(guard, negate(formula)))
+
+    def cases(self, branches: Sequence[tuple[Lit, Ternary]]) -> Ternary:
+        """The formula that equals each case under its guard; the guards exclude each other."""
+        circuit, guards = self.circuit, [guard for guard, _ in branches]
+        if not circuit.covers(guards):
+            holds = circuit.or_([circuit.and_((guard, f.holds)) for guard, f in branches])
+            return Ternary(holds, circuit.or_([circuit.and_((guard, f.fails)) for guard, f in branches]))
+        holds = self._select(guards, [f.holds for _, f in branches])
+        if all(f.fails == -f.holds for _, f in branches):
+            return two_valued(holds)
+        return Ternary(holds, self._select(guards, [f.fails for _, f in branches]))
+
+    def _select(self, guards: Sequence[Lit], lits: Sequence[Lit]) -> Lit:
+        """The literal whose guard is true.  Exactly one guard is."""
+        if len(set(lits)) == 1:
+            return lits[0]
+        and_ = self.circuit.and_
+        return self.circuit.or_([and_(pair) for pair in zip(guards, lits, strict=True) if pair[1] != FALSE])
+
+    def gather(self, parts: Iterable[tuple[Value, Lit]]) -> dict[Value, Lit]:
+        """The values, each with the disjunction of its guards."""
+        guards: dict[Value, list[Lit]] = {}
+        for value, guard in parts:
+            if guard != FALSE:
+                guards.setdefault(value, []).append(guard)
+        return {value: self.circuit.or_(own) for value, own in guards.items()}
+
+    def pair_up(self, columns: Sequence[Sequence[tuple[Lit, T]]]) -> list[tuple[Lit, tuple[T, ...]]]:
+        """All combinations of one case from each column."""
+        circuit = self.circuit
+        rows = [(circuit.and_([g for g, _ in row]), tuple(v for _, v in row)) for row in product(*columns)]
+        if all(circuit.covers(g for g, _ in column) for column in columns):
+            circuit.note_cover(g for g, _ in rows)
+        return [row for row in rows if row[0] != FALSE]
+
+    def flatten(
+        self, branches: _Branches, expand: Callable[[Symbolic], Sequence[tuple[Lit, T]]]
+    ) -> list[tuple[Lit, T]]:
+        """Replace each case by its own cases."""
+        circuit, nested = self.circuit, [(guard, expand(value)) for guard, value in branches]
+        flat = [(circuit.and_((guard, g)), v) for guard, inner in nested for g, v in inner]
+        if circuit.covers(g for g, _ in nested) and all(
+            circuit.covers(g for g, _ in inner) for _, inner in nested
+        ):
+            circuit.note_cover(g for g, _ in flat)
+        return [case for case in flat if case[0] != FALSE]
+
+    def count_alternatives(self, value: Symbolic, per_integer: float = inf) -> float:
+        """An upper bound on the number of concrete values."""
+        if isinstance(value, Value):
+            return 1
+        if isinstance(value, Choice):
+            return max(1, len(value.items))
+        if isinstance(value, Cases):
+            return sum(self.count_alternatives(item, per_integer) for _, item in value.items)
+        if isinstance(value, SymbolicSet):
+            return 2.0 ** min(64, sum(abs(guard) != TRUE for guard in value.items.values()))
+        if isinstance(value, ListedSet):
+            return prod(1.0 + self.count_alternatives(item, per_integer) for item, _ in value.items)
+        if isinstance(value, SymbolicFunction):
+            items = value.items.items()
+            return prod(self.count_alternatives(v, per_integer) + float(k in value.guards) for k, v in items)
+        return per_integer if isinstance(value, SymbolicInt) else inf
 
     def alternatives(self, value: Symbolic) -> list[tuple[Lit, Value]]:
-        """The possible concrete values, with their guards.  Raises TooLarge."""
+        """The possible concrete values, with guards that exclude each other.  Raises TooLarge."""
         if isinstance(value, Value):
             return [(TRUE, value)]
         if isinstance(value, Choice):
-            return [(g, v) for v, g in value.items.items()]
-        if isinstance(value, SymbolicSet):
-            return [(g, frozenset(vs)) for g, vs in self._subsets(value)]
-        if isinstance(value, Space):
+            return [(guard, item) for item, guard in value.items.items()]
+        if self.count_alternatives(value, len(self.window)) > MAX_ELEMENTS:
             raise TooLarge
-        columns: list[list[tuple[Lit, Value | None]]] = []
-        count = 1
-        for key, item in value.items.items():
-            guard = value.guards.get(key, TRUE)
-            columns.append([(g, v) for g, v in self.alternatives(item)])
-            if guard != TRUE:
-                columns[-1] = [(self.circuit.and_((guard, g)), v) for g, v in columns[-1]]
-                columns[-1].append((-guard, None))
-            count *= len(columns[-1])
-            if count > _MAX_ELEMENTS:
-                raise TooLarge
-        out: list[tuple[Lit, Value]] = []
-        for row in product(*columns):
-            guard = self.circuit.and_(g for g, _ in row)
-            if guard != FALSE:
-                table = {k: v for k, (_, v) in zip(value.items, row, strict=True) if v is not None}
-                out.append((guard, function(table)))
-        return out
+        if isinstance(value, Cases):
+            return self.flatten(value.items, self.alternatives)
+        if isinstance(value, SymbolicInt):
+            return [(self.circuit.compute("=", value.node, self.circuit.numeral(n)), n) for n in self.window]
+        if isinstance(value, SymbolicFunction):
+            rows = self.pair_up(
+                [self._list_optional(v, value.guards.get(k, TRUE)) for k, v in value.items.items()]
+            )
+            tables = ((g, zip(value.items, row, strict=True)) for g, row in rows)
+            return [(g, function({k: v for k, v in table if v is not None})) for g, table in tables]
+        rows = self.pair_up([self._list_optional(item, guard) for item, guard in elements_of(value)])
+        return [(g, frozenset(v for v in row if v is not None)) for g, row in rows]
 
-    def _subsets(self, s: SymbolicSet) -> Iterator[tuple[Lit, list[Value]]]:
-        free = [(v, g) for v, g in s.items.items() if g != FALSE]
-        if 2 ** len(free) > _MAX_ELEMENTS:
-            raise TooLarge
-        for bits in product((False, True), repeat=len(free)):
-            guard = self.circuit.and_(g if b else -g for (_, g), b in zip(free, bits, strict=True))
-            if guard != FALSE:
-                yield guard, [v for (v, _), b in zip(free, bits, strict=True) if b]
+    def _list_optional(self, value: Symbolic, present: Lit) -> list[tuple[Lit, Value | None]]:
+        """The alternatives of a part, and None for its absence."""
+        absent = Choice({})
 
-    def merge(self, cases: Sequence[tuple[Lit, Symbolic | None]]) -> Symbolic | None:
-        """The value that equals each case under its guard; None if all cases are undefined."""
-        live = [(g, v) for g, v in cases if g != FALSE and v is not None]
-        if not live:
-            return None
+        def expand(case: Symbolic) -> Sequence[tuple[Lit, Value | None]]:
+            return [(TRUE, None)] if case is absent else self.alternatives(case)
+
+        return self.flatten([(present, value), (-present, absent)], expand)
+
+    def list_concrete(self, elements: Elements) -> tuple[dict[Value, Lit], Lit]:
+        """The concrete elements of a set, and the condition that none is undefined.  Raises TooLarge."""
+        circuit = self.circuit
+        found: list[tuple[Value, Lit]] = []
+        defined = []
+        for element, guard in elements:
+            if isinstance(element, Value):
+                found.append((element, guard))
+            elif guard != FALSE:
+                own = self.alternatives(element)
+                found += ((value, circuit.and_((guard, g))) for g, value in own)
+                defined.append(circuit.or_((-guard, circuit.any_case([g for g, _ in own]))))
+        return self.gather(found), circuit.and_(defined)
+
+    def make_set(self, elements: Elements) -> Symbolic | None:
+        elements = [pair for pair in elements if pair[1] != FALSE]
+        if any(self.count_alternatives(element) > _MAX_PER_ELEMENT for element, _ in elements):
+            return ListedSet(elements)
+        items, defined = self.list_concrete(elements)
+        is_concrete = all(guard == TRUE for guard in items.values())
+        return self.restrict(frozenset(items) if is_concrete else SymbolicSet(items), defined)
+
+    def restrict(self, value: Symbolic | None, defined: Lit) -> Symbolic | None:
+        """The value where the literal is true; undefined elsewhere."""
+        return value if defined == TRUE else self.merge([(defined, value)])
+
+    def merge(self, branches: Sequence[tuple[Lit, Symbolic | None]]) -> Symbolic | None:
+        """The value that equals each case under its guard; the guards exclude each other."""
+        live = self._join_equal([(g, v) for g, v in branches if g != FALSE and v is not None])
         if len(live) == 1 and live[0][0] == TRUE:
             return live[0][1]
-        if all(isinstance(v, (SymbolicSet, frozenset)) for _, v in live):
-            return self._merge_sets(live)
-        merged = self._merge_functions(live)
-        if merged is not None:
-            return merged
-        items = self.gathered(
-            (concrete, self.circuit.and_((g, h))) for g, v in live for h, concrete in self.alternatives(v)
-        )
-        if len(items) > _MAX_ELEMENTS:
-            raise TooLarge
-        items = {v: g for v, g in items.items() if g != FALSE}
-        if len(items) == 1 and TRUE in items.values():
-            return next(iter(items))
-        return Choice(items)
-
-    def _merge_functions(self, live: Sequence[tuple[Lit, Symbolic]]) -> SymbolicFunction | None:
-        """Merge functions argument by argument.
-
-        None if one of them is not a function, or if listing the concrete functions as cases is better.
-        """
-        found: list[tuple[Lit, SymbolicFunction]] = []
-        for g, v in live:
-            f = self.as_function(v)
-            if f is None:
-                return None
-            found.append((g, f))
-        keys = dict.fromkeys(k for _, f in found for k in f.items)
-        partial = any(f.guards or len(f.items) < len(keys) for _, f in found)
-        if partial and all(isinstance(v, Value) for _, v in live):
+        kinds = {_kind_of(value) for _, value in live}
+        if None in kinds:
+            live = self._join_equal(self.flatten(live, self._split_by_kind))
+        if not live:
             return None
-        items: dict[Value, Symbolic] = {}
-        guards: dict[Value, Lit] = {}
-        for key in keys:
-            having = [(g, f) for g, f in found if key in f.items]
-            item = self.merge([(g, f.items[key]) for g, f in having])
-            if item is None:
-                return None
-            items[key] = item
-            if partial and (len(having) < len(found) or any(key in f.guards for _, f in having)):
-                guard = self.circuit.or_(self.circuit.and_((g, f.guards.get(key, TRUE))) for g, f in having)
-                if guard != TRUE:
-                    guards[key] = guard
-        numbers = {f.numbers for _, f in found}
-        return SymbolicFunction(items, guards, numbers.pop() if len(numbers) == 1 else None)
+        if len(live) <= _MAX_WHOLE and _differ_in_shape([value for _, value in live]):
+            return Choice({value: guard for guard, value in live if isinstance(value, Value)})
+        return self._merge_by_kind(live)
 
-    def _merge_sets(self, live: Iterable[tuple[Lit, Symbolic]]) -> SymbolicSet:
-        return SymbolicSet(
-            self.gathered(
-                (e, self.circuit.and_((g, h))) for g, v in live for e, h in self.as_set(v).items.items()
+    def as_structure(self, choice: Choice) -> Symbolic | None:
+        """The same value, with one set and one function in place of all concrete ones."""
+        if choice not in self._structures:
+            self._structures[choice] = self._merge_by_kind(split(choice)) if choice.items else None
+        return self._structures[choice]
+
+    def _split_by_kind(self, value: Symbolic) -> _Branches:
+        return split(value) if _kind_of(value) is None else [(TRUE, value)]
+
+    def _join_equal(self, branches: _Branches) -> _Branches:
+        guards: dict[Symbolic, list[Lit]] = {}
+        for guard, value in branches:
+            guards.setdefault(value, []).append(guard)
+        if len(guards) == len(branches) > 1:
+            return branches
+        return list(zip(self._join_groups([*guards.values()]), guards, strict=True))
+
+    def _join_groups(self, groups: Sequence[Sequence[Lit]]) -> list[Lit]:
+        """The disjunction of each group of guards.  All guards exclude each other."""
+        if not self.circuit.covers(guard for group in groups for guard in group):
+            return [self.circuit.or_(group) for group in groups]
+        if len(groups) == 1:
+            return [TRUE]
+        if len(groups) == 2:
+            smaller = self.circuit.or_(sorted(groups, key=len)[0])
+            return [smaller, -smaller] if len(groups[0]) <= len(groups[1]) else [-smaller, smaller]
+        joined = [self.circuit.or_(group) for group in groups]
+        self.circuit.note_cover(joined)
+        return joined
+
+    def _merge_by_kind(self, branches: _Branches) -> Symbolic:
+        has_numbers = any(isinstance(value, SymbolicInt) for _, value in branches)
+        groups: dict[Hashable, list[tuple[Lit, Symbolic]]] = {}
+        for guard, value in self.flatten(branches, split) if has_numbers else branches:
+            kind = "number" if has_numbers and isinstance(value, int) else _kind_of(value)
+            groups.setdefault(kind, []).append((guard, value))
+        if not groups or groups.keys() == {"atom"}:
+            return self._merge_atoms(groups.get("atom", ()))
+        guards = self._join_groups([[guard for guard, _ in group] for group in groups.values()])
+        merged = [self._merge_group(kind, self._complete(group)) for kind, group in groups.items()]
+        return merged[0] if guards == [TRUE] else Cases(list(zip(guards, merged, strict=True)))
+
+    def _complete(self, branches: _Branches) -> _Branches:
+        """Let the last case also apply where none does.  The caller does not use the result there."""
+        guards = [guard for guard, _ in branches]
+        if self.circuit.covers(guards):
+            return branches
+        otherwise = -self.circuit.or_(guards[:-1])
+        self.circuit.note_cover([*guards[:-1], otherwise])
+        return [*branches[:-1], (otherwise, branches[-1][1])]
+
+    def _merge_group(self, kind: Hashable, branches: _Branches) -> Symbolic:
+        """Merge values of one kind.  Exactly one guard is true."""
+        if len(branches) == 1 or kind not in ("atom", "number", "set", "function"):
+            return branches[0][1]
+        if kind == "atom":
+            return self._merge_atoms(branches)
+        if kind == "number":
+            node = self.node_of(branches[-1][1])
+            for guard, number in branches[:-1]:
+                node = self.circuit.compute("ite", guard, self.node_of(number), node)
+            return SymbolicInt(node)
+        return self._merge_sets(branches) if kind == "set" else self._merge_functions(branches)
+
+    def node_of(self, number: Symbolic) -> int:
+        assert isinstance(number, int | SymbolicInt)
+        return self.circuit.numeral(number) if isinstance(number, int) else number.node
+
+    def _merge_atoms(self, branches: _Branches) -> Symbolic:
+        flat = self._join_equal(self.flatten(branches, split))
+        if len(flat) > MAX_ELEMENTS:
+            raise TooLarge
+        if len(flat) == 1 and flat[0][0] == TRUE:
+            return flat[0][1]
+        return Choice({value: guard for guard, value in flat if isinstance(value, Value) and guard != FALSE})
+
+    def _merge_sets(self, branches: _Branches) -> Symbolic:
+        guards = [guard for guard, _ in branches]
+        tables: list[dict[Symbolic, Lit]] = [{} for _ in branches]
+        for table, (_, members) in zip(tables, branches, strict=True):
+            for element, guard in elements_of(members):
+                table[element] = self.circuit.or_((table[element], guard)) if element in table else guard
+        possible = dict.fromkeys(element for table in tables for element in table)
+        items = [(e, self._select(guards, [table.get(e, FALSE) for table in tables])) for e in possible]
+        if any(isinstance(members, ListedSet) for _, members in branches):
+            return ListedSet(items)
+        return SymbolicSet({e: guard for e, guard in items if isinstance(e, Value) and guard != FALSE})
+
+    def _merge_functions(self, branches: _Branches) -> SymbolicFunction:
+        functions = [(guard, f) for guard, value in branches if (f := as_function(value)) is not None]
+        guards = [guard for guard, _ in functions]
+        merged = SymbolicFunction({}, is_sequence=all(f.is_sequence for _, f in functions))
+        for key in dict.fromkeys(key for _, f in functions for key in f.items):
+            having = [(guard, f.items[key]) for guard, f in functions if key in f.items]
+            merged.items[key] = or_undefined(self.merge(self._complete(having)))
+            present = self._select(
+                guards, [f.guards.get(key, TRUE) if key in f.items else FALSE for _, f in functions]
             )
-        )
+            if present != TRUE:
+                merged.guards[key] = present
+        numbers = {f.numbers for _, f in functions}
+        merged.numbers = numbers.pop() if len(numbers) == 1 else None
+        return merged
 
-    def gathered(self, parts: Iterable[tuple[Value, Lit]]) -> dict[Value, Lit]:
-        """The values, each with the disjunction of its guards."""
-        out: dict[Value, list[Lit]] = {}
-        for v, g in parts:
-            out.setdefault(v, []).append(g)
-        return {v: self.circuit.or_(gs) for v, gs in out.items()}
 
-    def as_set(self, value: Symbolic) -> SymbolicSet:
-        """Convert to a SymbolicSet.  Raises TooLarge for a value that is not a set or cannot be listed."""
-        if isinstance(value, SymbolicSet):
-            return value
-        if isinstance(value, frozenset):
-            return SymbolicSet(dict.fromkeys(ORDER.sorted(value), TRUE))
-        if isinstance(value, LazySet):
-            whole = tabulate(value, _MAX_ELEMENTS)
-            if isinstance(whole, frozenset):
-                return self.as_set(whole)
-        if isinstance(value, Choice) and all(isinstance(v, frozenset) for v in value.items):
-            return self._merge_sets((g, v) for v, g in value.items.items())
-        raise TooLarge
-
-    def as_function(self, value: Symbolic) -> SymbolicFunction | None:
-        """Convert to a function with listed arguments; None for other values."""
-        if isinstance(value, SymbolicFunction):
-            return value
-        if isinstance(value, FiniteFunction):
-            return SymbolicFunction(dict(pairs(value)))
-        if isinstance(value, LazyFunction):
-            whole = tabulate(value)
-            return SymbolicFunction(dict(pairs(whole))) if isinstance(whole, FiniteFunction) else None
-        if isinstance(value, Choice):
-            rows = [(g, pairs(v)) for v, g in value.items.items() if isinstance(v, FiniteFunction)]
-            if len(rows) == len(value.items) and len({frozenset(row) for _, row in rows}) == 1:
-                items: dict[Value, Symbolic] = {}
-                for key in rows[0][1]:
-                    item = self.merge([(g, row[key]) for g, row in rows])
-                    if item is None:
-                        return None
-                    items[key] = item
-                return SymbolicFunction(items)
+def _kind_of(value: Symbolic) -> Hashable:
+    """Values of one kind merge into one.  None if the value must first be split into its cases."""
+    if isinstance(value, SETS):
+        return "set"
+    if isinstance(value, FUNCTIONS):
+        return "function"
+    if isinstance(value, Value):
+        return "atom"
+    if isinstance(value, Choice):
+        return None if any(isinstance(item, frozenset | FiniteFunction) for item in value.items) else "atom"
+    if isinstance(value, Cases):
         return None
-
-    def equal(self, a: Symbolic, b: Symbolic) -> Ternary:
-        if isinstance(a, Value) and isinstance(b, Value):
-            answer = compare.equal(a, b, self._work)
-            if isinstance(answer, Undefined):
-                return Ternary(FALSE, FALSE)
-            return self.exact(TRUE if answer else FALSE)
-        if _setlike(a) and _setlike(b):
-            left, right = self.as_set(a).items, self.as_set(b).items
-            return self.exact(
-                self.circuit.and_(
-                    self.circuit.iff(left.get(e, FALSE), right.get(e, FALSE)) for e in {**left, **right}
-                )
-            )
-        if not isinstance(a, Choice) and not isinstance(b, Choice):
-            f, g = self.as_function(a), self.as_function(b)
-            if f is None or g is None:
-                return Ternary(FALSE, FALSE)
-            if not f.guards and not g.guards:
-                if set(f.items) != set(g.items):
-                    return self.exact(FALSE)
-                return self.all_of(self.equal(v, g.items[k]) for k, v in f.items.items())
-            left, right = f.domain(), g.domain()
-            parts = [
-                self.exact(self.circuit.iff(left.get(k, FALSE), right.get(k, FALSE)))
-                for k in {**left, **right}
-            ]
-            for k in [k for k in left if k in right]:
-                same = self.equal(f.items[k], g.items[k])
-                parts.append(self.any_of((self.exact(-left[k]), same)))
-            return self.all_of(parts)
-        if not isinstance(a, Choice):
-            a, b = b, a
-        assert isinstance(a, Choice)
-        if isinstance(b, Choice) and (len(a.items) * len(b.items) > 2_000 or all_alike((*a.items, *b.items))):
-            # values with different structure are treated as different; this is also assumed if there are too
-            # many pairs
-            c = self.circuit
-            holds = c.or_(c.and_((g, b.items[v])) for v, g in a.items.items() if v in b.items)
-            return Ternary(holds, c.and_((c.or_(a.items.values()), c.or_(b.items.values()), -holds)))
-        if isinstance(b, Choice):
-            # guards exclude each other, so the values are equal if both sides have the same value
-            pairs = [
-                (self.circuit.and_((g, h)), self.equal(v, w))
-                for v, g in a.items.items()
-                for w, h in b.items.items()
-            ]
-        else:
-            pairs = [(g, self.equal(v, b)) for v, g in a.items.items()]
-        return self.cases(pairs)
-
-    def cases(self, pairs: Sequence[tuple[Lit, Ternary]]) -> Ternary:
-        """The formula that equals each case under its guard; the guards exclude each other."""
-        return Ternary(
-            self.circuit.or_(self.circuit.and_((g, f.holds)) for g, f in pairs),
-            self.circuit.or_(self.circuit.and_((g, f.fails)) for g, f in pairs),
-        )
-
-    def member(self, value: Symbolic, s: Symbolic) -> Ternary:
-        if isinstance(value, Value) and isinstance(s, Value):
-            answer = compare.member(value, s, self._work)
-            if isinstance(answer, Undefined):
-                return Ternary(FALSE, FALSE)
-            return self.exact(TRUE if answer else FALSE)
-        if isinstance(value, Choice):
-            return self.cases([(g, self.member(v, s)) for v, g in value.items.items()])
-        if isinstance(s, Choice):
-            return self.cases([(g, self.member(value, v)) for v, g in s.items.items()])
-        if isinstance(s, LazySet):
-            return self.cases([(g, self.member(v, s)) for g, v in self.alternatives(value)])
-        if not _setlike(s):
-            return Ternary(FALSE, FALSE)
-        elements = self.as_set(s).items
-        if isinstance(value, Value):
-            if value in elements:
-                return self.exact(elements[value])
-            same = [self.equal(value, e) for e in elements]
-            if all(f == Ternary(FALSE, TRUE) for f in same):
-                return self.exact(FALSE)
-        return self.any_of(
-            self.all_of((self.exact(g), self.equal(value, e))) for e, g in elements.items() if g != FALSE
-        )
+    return "number" if isinstance(value, SymbolicInt) else value
 
 
-def negate(f: Ternary) -> Ternary:
-    return Ternary(f.fails, f.holds)
+def _differ_in_shape(cases: Sequence[Symbolic]) -> bool:
+    """Whether the values are concrete, and are neither all sets nor all functions with one domain."""
+    if not all(isinstance(value, Value) for value in cases):
+        return False
+    return len({frozenset(pairs(v)) if isinstance(v, FiniteFunction) else _kind_of(v) for v in cases}) > 1
 
 
-def _setlike(value: Symbolic) -> bool:
-    return isinstance(value, (SymbolicSet, frozenset, LazySet))
+def elements_of(members: Symbolic) -> Elements:
+    """The elements of a value of one of the classes in ``SETS``."""
+    if isinstance(members, frozenset):
+        return [(element, TRUE) for element in ORDER.sorted(members)]
+    assert isinstance(members, SymbolicSet | ListedSet)
+    return list(members.items.items()) if isinstance(members, SymbolicSet) else members.items
+
+
+def as_function(value: Symbolic) -> SymbolicFunction | None:
+    """The function with listed arguments; None for other values."""
+    if isinstance(value, LazyFunction):
+        value = tabulate(value)
+    if isinstance(value, FiniteFunction):
+        return SymbolicFunction(dict(pairs(value)), is_sequence=isinstance(value, tuple))
+    return value if isinstance(value, SymbolicFunction) else None
+
+
+def make_function(items: Mapping[Value, Symbolic], guards: Mapping[Value, Lit] | None = None) -> Symbolic:
+    """The function, as a concrete value if it is one."""
+    doubtful = {key: guard for key, guard in (guards or {}).items() if guard != TRUE}
+    concrete = {key: item for key, item in items.items() if isinstance(item, Value)}
+    return (
+        SymbolicFunction(dict(items), doubtful)
+        if doubtful or len(concrete) < len(items)
+        else function(concrete)
+    )

@@ -1,157 +1,195 @@
-"""Build values from symbolic parts: application, EXCEPT, CASE, set and tuple constructors."""
+"""Apply the built-in operators that have no bound variables to symbolic values."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
-from itertools import product
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from math import inf, prod
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.encodings.finite import numbers, sequences
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
-from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.environment import Env, SymbolicFrame
-from tlaverify.encodings.finite.sequences import OPERATORS, as_sequence
-from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, SymbolicFunction, SymbolicSet
-from tlaverify.kernel.term import Term
-from tlaverify.models.evaluate import values
-from tlaverify.models.evaluate.values import LazySet, Value, function, pairs
+from tlaverify.encodings.finite.combine import MAX_ELEMENTS, as_function, make_function
+from tlaverify.encodings.finite.spaces import estimate_size, make_part
+from tlaverify.encodings.finite.symbolic import (
+    NEVER,
+    Cases,
+    Choice,
+    Elements,
+    ListedSet,
+    OpaqueSequence,
+    RecursiveFunction,
+    Space,
+    Symbolic,
+    SymbolicFunction,
+    TooLarge,
+    or_undefined,
+    split,
+)
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import LazyFunction, LazySet, Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-_MAX_COMBINATIONS: Final = 20_000
+MAX_COMBINATIONS: Final = 20_000
+"""An operator or the body of a binder is grounded once for each combination of values."""
+_MAX_LISTED_SUMS: Final = 2_000
+"""With more pairs of operands, an SMT solver does the arithmetic, if the grounder may use one."""
 
 
-def construct(grounder: Grounder, name: str, parts: list[Symbolic]) -> Symbolic | None:
-    """Apply the built-in operator ``name`` to arguments, some of which are symbolic."""
-    c = grounder.combine
-    if name == "APPLY":
-        return _call(grounder, parts[0], parts[1])
-    if name in OPERATORS:
-        whole = as_sequence(grounder, parts[0])
-        if whole is not None:
-            return OPERATORS[name](grounder, whole, parts[1:])
+def construct(grounder: Grounder, name: str, parts: Sequence[Symbolic]) -> Symbolic | None:
+    """The value of the built-in operator ``name``.  Raises TooLarge."""
+    combine = grounder.combine
+    concrete = tuple(part for part in parts if isinstance(part, Value))
+    if len(concrete) == len(parts) and name != "EXCEPT":
+        return grounder.strict(name, concrete)
     if name == "{}":
-        return SymbolicSet(c.gathered((v, g) for p in parts for g, v in c.alternatives(p)))
-    if name == "\\cup":
-        if any(isinstance(p, (Space, LazySet)) for p in parts):
-            return Space(name, tuple(parts))
-        return c.merge([(TRUE, p) for p in parts]) if all(_is_set(p) for p in parts) else None
-    if name in ("\\cap", "\\"):
-        base, other = parts
-        if name == "\\cap" and isinstance(base, (Space, LazySet)):
-            base, other = other, base
-        kept: dict[Value, Lit] = {}
-        for v, g in grounder.items(base):
-            inside = grounder.member(v, other)
-            kept[v] = grounder.circuit.and_((g, inside.holds if name == "\\cap" else inside.fails))
-        return SymbolicSet(kept)
+        return combine.make_set([(part, TRUE) for part in parts])
+    if name == "<<>>":
+        return sequences.make_sequence(parts, [TRUE] * len(parts))
+    if name == "REC":
+        return make_function(
+            {k: v for k, v in zip(parts[::2], parts[1::2], strict=True) if isinstance(k, str)}
+        )
     if name in ("SUBSET", "[->]", "\\X", "Seq", "RECSET"):
         return Space(name, tuple(parts))
-    if name == "UNION":
-        return SymbolicSet(
-            c.gathered(
-                (v, grounder.circuit.and_((g, h)))
-                for s, g in grounder.items(parts[0])
-                for v, h in grounder.items(s)
-            )
-        )
-    if name == "<<>>":
-        return SymbolicFunction(dict(enumerate(parts, 1)))
-    if name == "REC":
-        return SymbolicFunction(
-            {k: v for k, v in zip(parts[::2], parts[1::2], strict=True) if isinstance(k, Value)}
-        )
-    if name == "DOMAIN":
-        f = c.as_function(parts[0])
-        if f is not None:
-            return SymbolicSet(f.domain()) if f.guards else frozenset(f.items)
-    return lift(grounder, list(parts), lambda vs: grounder.strict(name, vs))
-
-
-def _is_set(value: Symbolic) -> bool:
-    return isinstance(value, (SymbolicSet, frozenset)) or (
-        isinstance(value, Choice) and all(isinstance(v, frozenset) for v in value.items)
-    )
+    if name in ("\\cup", "\\cap", "\\", "UNION"):
+        return _operate_on_sets(grounder, name, parts)
+    is_on_function = name in ("APPLY", "DOMAIN", "EXCEPT") or name in sequences.OPERATORS
+    # The other operands of these operators are only stored or compared, which needs no cases.
+    inspected = parts[:1] if is_on_function and name != "\\o" else parts
+    for index, part in enumerate(inspected):
+        cases = part
+        if isinstance(part, Choice) and is_on_function and len(concrete) < len(parts) - 1:
+            cases = or_undefined(combine.as_structure(part))
+        if isinstance(cases, Cases) or (isinstance(part, Choice) and is_on_function):
+            rows = ((guard, [*parts[:index], case, *parts[index + 1 :]]) for guard, case in split(cases))
+            return combine.merge([(guard, construct(grounder, name, row)) for guard, row in rows])
+    if is_on_function:
+        return _operate_on_function(grounder, name, parts[0], parts[1:])
+    count = prod(map(combine.count_alternatives, parts))
+    if grounder.has_integers and count > _MAX_LISTED_SUMS:
+        if name in numbers.OPERATORS:
+            return numbers.calculate(combine, name, parts)
+        if name == "..":
+            return Space(name, tuple(parts))
+    return lift(grounder, parts, partial(grounder.strict, name))
 
 
 def lift(
     grounder: Grounder, parts: Iterable[Symbolic | None], rule: Callable[[tuple[Value, ...]], Symbolic | None]
 ) -> Symbolic | None:
     """Apply ``rule`` to every combination of the arguments' possible values."""
-    columns = []
-    count = 1
-    for p in parts:
-        if p is None:
-            return None
-        columns.append(grounder.combine.alternatives(p))
-        count *= len(columns[-1])
-    if count > _MAX_COMBINATIONS:
+    columns = [grounder.combine.alternatives(or_undefined(part)) for part in parts]
+    count = prod(map(len, columns))
+    if count > MAX_COMBINATIONS:
         raise TooLarge
     grounder.spend(count)
-    cases: list[tuple[Lit, Symbolic | None]] = []
-    for row in product(*columns):
-        guard = grounder.circuit.and_(g for g, _ in row)
-        if guard != FALSE:
-            cases.append((guard, rule(tuple(v for _, v in row))))
-    return grounder.combine.merge(cases)
+    return grounder.combine.merge([(guard, rule(row)) for guard, row in grounder.combine.pair_up(columns)])
 
 
-def _call(grounder: Grounder, f: Symbolic, key: Symbolic) -> Symbolic | None:
-    whole = grounder.combine.as_function(f)
-    if whole is None:
-        return lift(grounder, [f, key], lambda vs: grounder.strict("APPLY", vs))
-    if isinstance(key, Value) and key not in whole.guards:
-        return whole.at(key)
-    return grounder.combine.merge(
-        [
-            (grounder.circuit.and_((g, whole.guards.get(k, TRUE))), whole.at(k))
-            for g, k in grounder.combine.alternatives(key)
+def list_if_small(grounder: Grounder, space: Space) -> Symbolic | None:
+    """The set with its elements listed, unless they are too many."""
+    if estimate_size(grounder, space) > MAX_ELEMENTS:
+        return space
+    elements, defined = grounder.list_elements(space)
+    return grounder.combine.restrict(grounder.combine.make_set(elements), defined)
+
+
+def _operate_on_sets(grounder: Grounder, name: str, parts: Sequence[Symbolic]) -> Symbolic | None:
+    if name == "UNION":
+        members, defined = grounder.list_elements(parts[0])
+        return grounder.combine.restrict(unite(grounder, members), defined)
+    if name == "\\cup":
+        return list_if_small(grounder, Space(name, tuple(parts)))
+    base, other = sorted(parts, key=partial(estimate_size, grounder)) if name == "\\cap" else parts
+    return list_if_small(grounder, make_part(grounder, base, other, inside=name == "\\cap"))
+
+
+def unite(grounder: Grounder, sets: Elements) -> Symbolic | None:
+    """The union of those sets whose guards are true."""
+    parts = (grounder.combine.merge([(guard, members), (-guard, frozenset())]) for members, guard in sets)
+    return list_if_small(grounder, Space("\\cup", tuple(map(or_undefined, parts))))
+
+
+def _operate_on_function(
+    grounder: Grounder, name: str, first: Symbolic, rest: Sequence[Symbolic]
+) -> Symbolic | None:
+    if isinstance(first, OpaqueSequence):
+        return first.length if name == "Len" else None
+    if isinstance(first, RecursiveFunction):
+        if name != "APPLY":
+            raise TooLarge
+        return _apply(grounder, first.domain, first.at, rest[0])
+    if (f := as_function(first)) is None:
+        return (
+            lift(grounder, [first, *rest], partial(grounder.strict, name))
+            if isinstance(first, LazyFunction | str)
+            else None
+        )
+    if name == "DOMAIN":
+        return grounder.combine.make_set(list(f.domain().items()))
+    if name == "APPLY":
+        key = rest[0]
+        if f.numbers is not None:
+            return lift(grounder, rest, lambda row: f.at(row[0]))
+        if isinstance(key, Value) and key in f.items:
+            return grounder.combine.restrict(f.items[key], f.guards.get(key, TRUE))
+        return _apply(grounder, f.domain(), f.at, key)
+    if name == "EXCEPT":
+        return _update(grounder, f, *rest)
+    return sequences.OPERATORS[name](grounder, sequences.as_sequence(grounder, f), rest)
+
+
+def _apply(
+    grounder: Grounder, domain: Mapping[Value, Lit], at: Callable[[Value], Symbolic | None], key: Symbolic
+) -> Symbolic | None:
+    combine = grounder.combine
+    if combine.count_alternatives(key) <= len(domain) or isinstance(key, Choice):
+        keys = [
+            (guard, tabulate(k) if isinstance(k, LazySet) else k) for guard, k in combine.alternatives(key)
         ]
-    )
+    else:
+        keys = [(grounder.equal(key, k).holds, k) for k in domain]
+    inside = [(grounder.circuit.and_((guard, domain.get(k, FALSE))), k) for guard, k in keys]
+    return combine.merge([(guard, at(k)) for guard, k in inside if guard != FALSE])
 
 
-def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
-    """``[f EXCEPT ![e] = v]``."""
-    f = grounder.value(args[0], env, frame)
-    key = grounder.value(args[1], env, frame)
-    if f is None or key is None:
+def _update(grounder: Grounder, f: SymbolicFunction, key: Symbolic, new: Symbolic) -> Symbolic:
+    """``[f EXCEPT ![key] = new]``."""
+    items = dict(f.items)
+    for argument, old in f.items.items():
+        if (hit := grounder.equal(key, argument)) != NEVER:
+            items[argument] = or_undefined(grounder.combine.merge([(hit.holds, new), (hit.fails, old)]))
+    return replace(f, items=items) if f.guards or f.numbers else make_function(items)
+
+
+def count_elements(grounder: Grounder, members: Symbolic | None) -> Symbolic | None:
+    """The cardinality of a set."""
+    if isinstance(members, Space) and members.op == "..":
+        members = or_undefined(lift(grounder, members.parts, partial(grounder.strict, "..")))
+    if members is None or estimate_size(grounder, members) == inf:
         return None
-    whole = grounder.combine.as_function(f)
-    if whole is None:
-        new = grounder.value(args[2], env, frame)
-        return None if new is None else lift(grounder, [f, key, new], _update_function)
-    hits = {k: grounder.combine.equal(key, k) for k in whole.items}
-    if all(h.fails == TRUE for h in hits.values()):
-        return f
-    new = grounder.value(args[2], env, frame)
-    out: dict[Value, Symbolic] = {}
-    for k, old in whole.items.items():
-        item = grounder.combine.merge([(hits[k].holds, new), (hits[k].fails, old)])
-        if item is None:
-            return None
-        out[k] = item
-    return SymbolicFunction(out, whole.guards, whole.numbers)
+    elements, defined = list_distinct(grounder, members)
+    counts = grounder.circuit.count(guard for _, guard in elements)
+    return grounder.combine.restrict(grounder.combine.merge([(g, n) for n, g in enumerate(counts)]), defined)
 
 
-def _update_function(args: tuple[Value, ...]) -> Value | None:
-    f, key, new = args
-    if not isinstance(f, values.Function):
-        return None
-    return function({k: new if k == key else v for k, v in pairs(f).items()})
-
-
-def case_of(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
-    """Take the first arm whose guard holds. If several hold, the evaluator later checks that they agree."""
-    cases: list[tuple[Lit, Symbolic | None]] = []
-    before: list[Lit] = []
-    for guard, arm in zip(args[::2], args[1::2], strict=False):
-        test = grounder.formula(guard, env, frame)
-        here = grounder.circuit.and_([test.holds, *before])
-        if here != FALSE:
-            cases.append((here, grounder.value(arm, env, frame)))
-        before.append(test.fails)
-    if len(args) % 2:
-        here = grounder.circuit.and_(before)
-        if here != FALSE:
-            cases.append((here, grounder.value(args[-1], env, frame)))
-    return grounder.combine.merge(cases)
+def list_distinct(grounder: Grounder, members: Symbolic | None) -> tuple[Elements, Lit]:
+    """Like ``list_elements``, but of equal elements only the first has a true guard."""
+    combine, circuit = grounder.combine, grounder.circuit
+    elements, defined = grounder.list_elements(members)
+    if all(isinstance(element, Value) for element, _ in elements):
+        concrete, _ = combine.list_concrete(elements)
+        if grounder.relations.are_distinct(frozenset(concrete)):
+            return [
+                (element, concrete[element]) for element in grounder.work.order.sorted(frozenset(concrete))
+            ], defined
+    distinct, conditions = [], [defined]
+    for index, (element, guard) in enumerate(elements):
+        seen = grounder.member(element, ListedSet(elements[:index]))
+        distinct.append((element, circuit.and_((guard, seen.fails))))
+        conditions.append(circuit.or_((-guard, seen.holds, seen.fails)))
+    return distinct, circuit.and_(conditions)

@@ -1,41 +1,149 @@
-"""States and environments for grounding. Arguments are passed by name (``evaluate/frames.py``)."""
+"""States and environments for grounding.  Arguments are passed by name (``evaluate/frames.py``).
+
+A term has one result for the same bindings of its free variables and the same values of the state variables
+that it reads.  So the parts of an invariant that an action does not touch are grounded once for both states.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Final
 
 from tlaverify.encodings.finite.symbolic import Symbolic
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term
+from tlaverify.models.evaluate.library import NATIVE
+
+PRIME: Final = 1
+"""The bit of ``Reads.mask`` for a term that reads the next state."""
+_STEP_OPERATORS: Final = ("'", "UNCHANGED", "[]_", "<<>>_")
+
+
+class Unassigned(Exception):
+    """A term reads a variable before the action has given it a value."""
 
 
 @dataclass(eq=False, slots=True)
 class SymbolicFrame:
-    """A state, with the state that primes refer to."""
+    """A state, with the state that primes refer to.  A variable keeps its value once it has been read.
+
+    is_open  whether reading a variable without a value raises Unassigned.  Otherwise it is undefined.
+    views    the results of ``Dependencies.view``, by mask.
+    """
 
     state: dict[Symbol, Symbolic]
     following: SymbolicFrame | None
-    memo: dict[Any, Any] = field(default_factory=dict)
+    is_open: bool = False
+    views: dict[int, int] = field(default_factory=dict)
 
 
 @dataclass(eq=False, slots=True)
 class SymbolicThunk:
-    """An unevaluated argument.  Arguments with the same ``key`` have the same value (``shared``)."""
+    """An unevaluated argument.  ``mask`` has the state variables that it reads, also through ``env``."""
 
     term: Term
     env: Env
-    memo: dict[SymbolicFrame, Symbolic | None] = field(default_factory=dict)
-    key: Hashable = None
+    mask: int
 
 
 @dataclass(eq=False, slots=True)
-class SymbolicClosure:
-    """An operator argument or a LET operator."""
+class SymbolicClosure(SymbolicThunk):
+    """An operator argument or a LET operator, whose body is ``term``."""
 
     params: tuple[Symbol, ...]
-    body: Term
-    env: Env
+    recursive: bool = False
 
 
-Env = dict[Symbol, "Symbolic | SymbolicThunk | SymbolicClosure"]
+Env = dict[Symbol, "Symbolic | SymbolicThunk"]
+
+
+@dataclass(eq=False, slots=True)
+class Reads:
+    """What a term depends on, also through definitions.  Equal terms have the same object.
+
+    mask     a bit for each state variable, and ``PRIME``.
+    unknown  its declared constants, and its symbols without a definition.
+    """
+
+    free: tuple[Symbol, ...]
+    mask: int = 0
+    unknown: frozenset[Symbol] = frozenset()
+    chooses: bool = False
+
+
+class Dependencies:
+    """Computes the keys under which a grounder caches its results."""
+
+    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+        self._definitions: Final = definitions
+        self._bits: Final[dict[Symbol, int]] = {}
+        self._by_term: Final[dict[Term, Reads]] = {}
+        self._by_identity: Final[dict[int, tuple[Reads, Term]]] = {}
+        self._by_symbol: Final[dict[Symbol, Reads]] = {}
+        self._views: Final[dict[Hashable, int]] = {}
+
+    def bit_of(self, variable: Symbol) -> int:
+        return self._bits.setdefault(variable, 2 << len(self._bits))
+
+    def of(self, term: Term) -> Reads:
+        known = self._by_identity.get(id(term))  # comparing terms is slow
+        if known is not None:
+            return known[0]
+        if (reads := self._by_term.get(term)) is None:
+            reads = self._by_term[term] = Reads(tuple(term.free))
+            below = list(map(self.of, children(term)))
+            if (called := self._add_own(reads, term)) is not None:
+                below.append(self._of_definition(called))
+            for part in below:
+                reads.mask |= part.mask
+                reads.unknown |= part.unknown
+                reads.chooses |= part.chooses
+        self._by_identity[id(term)] = reads, term
+        return reads
+
+    def _of_definition(self, symbol: Symbol) -> Reads:
+        if symbol not in self._by_symbol:
+            reads = self._by_symbol[symbol] = Reads(())
+            reached = [symbol]
+            for defined in reached:  # grows during the iteration, and copes with recursion
+                for term in subterms(self._definitions[defined].body):
+                    if (called := self._add_own(reads, term)) is not None and called not in reached:
+                        reached.append(called)
+        return self._by_symbol[symbol]
+
+    def _add_own(self, reads: Reads, term: Term) -> Symbol | None:
+        """Add what the outermost operator reads.  Returns it if it has a definition to follow."""
+        if isinstance(term, Bind) and term.binder is Binder.CHOOSE:
+            reads.chooses = True
+        if not isinstance(term, Apply) or (term.op.scope, term.op.name) in NATIVE:
+            return None
+        op = term.op
+        if op.kind in (Kind.VARIABLE, Kind.OPAQUE):
+            reads.mask |= self.bit_of(op)
+        elif op.kind is Kind.BUILTIN and op.name in _STEP_OPERATORS:
+            reads.mask |= PRIME
+        elif op.kind in (Kind.DEFINED, Kind.CONSTANT):
+            if op in self._definitions:
+                return op
+            reads.unknown |= {op}
+        return None
+
+    def close(self, term: Term, env: Env) -> tuple[tuple[Hashable, ...], int]:
+        """A key for the term with its bindings, and the mask of the state variables that they read."""
+        reads = self.of(term)
+        mask, bindings = reads.mask, [env.get(symbol) for symbol in reads.free]
+        for binding in bindings:
+            if isinstance(binding, SymbolicThunk):
+                mask |= binding.mask
+        return (reads, *bindings), mask
+
+    def view(self, frame: SymbolicFrame, mask: int) -> int:
+        """A number that is equal for two frames only if these variables have the same values in both."""
+        if mask not in frame.views:
+            missing = Unassigned if frame.is_open else None
+            read = tuple(frame.state.get(v, missing) for v, bit in self._bits.items() if bit & mask)
+            later = self.view(frame.following, mask) if mask & PRIME and frame.following else None
+            frame.views[mask] = self._views.setdefault((read, later), len(self._views))
+        return frame.views[mask]

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.encodings.finite.choose import list_arms
 from tlaverify.encodings.finite.circuit import FALSE, TRUE
-from tlaverify.encodings.finite.combine import negate
-from tlaverify.encodings.finite.environment import Env, SymbolicFrame
-from tlaverify.encodings.finite.symbolic import Ternary
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame, SymbolicThunk
+from tlaverify.encodings.finite.symbolic import UNDEFINED, Ternary, negate, two_valued
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Term, is_builtin
 from tlaverify.obligations.enabled import expand_enabled
@@ -17,9 +17,6 @@ if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
 Rule = Callable[["Grounder", Apply, Env, SymbolicFrame], Ternary]
-
-UNDEFINED: Final = Ternary(FALSE, FALSE)
-"""Neither TRUE nor FALSE."""
 
 
 def _short_circuit(
@@ -54,6 +51,8 @@ def _implies(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
 def _iff(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     a, b = (g.formula(x, env, frame) for x in t.args)
     c = g.circuit
+    if a.fails == -a.holds and b.fails == -b.holds:
+        return two_valued(c.iff(a.holds, b.holds))
     return Ternary(
         c.or_((c.and_((a.holds, b.holds)), c.and_((a.fails, b.fails)))),
         c.or_((c.and_((a.holds, b.fails)), c.and_((a.fails, b.holds)))),
@@ -61,40 +60,21 @@ def _iff(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
 
 
 def _equal(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    if _record_assignment(g, t, env, frame):
-        return UNDEFINED
     return g.equal(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
 def _in(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    if _record_assignment(g, t, env, frame):
-        return UNDEFINED
     return g.member(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
-def _record_assignment(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> bool:
-    r"""In the pass that collects next-state values, record e from ``x' = e`` or ``x' \in e``."""
-    left, right = t.args
-    if g.collected is None or not is_builtin(left, "'"):
-        return False
-    variable = left.args[0]
-    if not isinstance(variable, Apply) or variable.op not in g.collected:
-        return False
-    value = g.value(right, env, frame)
-    if value is not None:
-        elements = [value] if t.op.name == "=" else [v for v, guard in g.items(value) if guard != FALSE]
-        g.collected[variable.op].extend(elements)
-    return True
-
-
 def _subseteq(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.subset(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
+    return g.relations.subset(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
 def _if(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    test = g.formula(t.args[0], env, frame)
-    branches = ((test.holds, t.args[1]), (test.fails, t.args[2]))
-    return g.combine.cases([(guard, g.formula(a, env, frame)) for guard, a in branches if guard != FALSE])
+    return g.combine.cases(
+        [(guard, g.formula(arm, env, frame)) for guard, arm in list_arms(g, t, env, frame)]
+    )
 
 
 def _prime(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
@@ -126,13 +106,17 @@ def _ground_enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Te
         )
         g.written[t] = None if open_ else written
     found = g.written[t]
-    return g.combine.exact(g.circuit.new_input()) if found is None else g.formula(found, env, frame)
+    # The expansion takes the free variables for constants, but an argument may be an action.
+    has_arguments = any(isinstance(a := env.get(symbol), SymbolicThunk) and a.mask for symbol in t.free)
+    if found is None or has_arguments:
+        return two_valued(g.circuit.new_input())
+    return g.formula(found, env, frame)
 
 
 RULES: Final[Mapping[str, Rule]] = {
     "TRUE": lambda g, t, env, frame: Ternary(TRUE, FALSE),
     "FALSE": lambda g, t, env, frame: Ternary(FALSE, TRUE),
-    "/\\": _and, "\\/": _or, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if,
+    "/\\": _and, "\\/": _or, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if, "CASE": _if,
     "=": _equal, "\\in": _in, "\\subseteq": _subseteq,
     "'": _prime,
     "UNCHANGED": lambda g, t, env, frame: _ground_unchanged(g, t.args[0], env, frame),

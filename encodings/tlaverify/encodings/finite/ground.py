@@ -1,25 +1,50 @@
-"""Ground terms over a small scope: quantifiers are expanded, and unknowns become inputs of a circuit."""
+"""Ground terms: quantifiers are expanded, and unknowns become inputs of a circuit."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Final, TypeAlias, TypeVar
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+from typing import Any, Final
 
-from tlaverify.encodings.finite.binding import bind, expand_quantifier, native_operator
-from tlaverify.encodings.finite.bounds import restrict_to_scope
-from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
-from tlaverify.encodings.finite.combine import Combine, TooLarge
-from tlaverify.encodings.finite.construct import case_of, construct, except_at, lift
-from tlaverify.encodings.finite.environment import Env, SymbolicClosure, SymbolicFrame, SymbolicThunk
-from tlaverify.encodings.finite.formulas import RULES, UNDEFINED
-from tlaverify.encodings.finite.guesses import Guess
-from tlaverify.encodings.finite.spaces import as_space, list_elements, member_of_space
-from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
+from tlaverify.encodings.finite.binding import ground_filter, ground_function, ground_image, list_images
+from tlaverify.encodings.finite.choose import ground_choose, list_arms
+from tlaverify.encodings.finite.circuit import Circuit, Lit
+from tlaverify.encodings.finite.combine import MAX_ELEMENTS, Combine
+from tlaverify.encodings.finite.construct import construct, count_elements, lift, unite
+from tlaverify.encodings.finite.environment import (
+    Dependencies,
+    Env,
+    SymbolicClosure,
+    SymbolicFrame,
+    SymbolicThunk,
+    Unassigned,
+)
+from tlaverify.encodings.finite.formulas import RULES
+from tlaverify.encodings.finite.quantifiers import Witnessed, ground_quantifier
+from tlaverify.encodings.finite.recursive import SEQUENCE_FOLDS, SET_FOLDS, call_recursive, ground_fold
+from tlaverify.encodings.finite.relations import Relations
+from tlaverify.encodings.finite.spaces import estimate_size, list_elements
+from tlaverify.encodings.finite.symbolic import (
+    ALWAYS,
+    NEVER,
+    UNDEFINED,
+    Cases,
+    Choice,
+    Elements,
+    ListedSet,
+    OpaqueSequence,
+    Symbolic,
+    Ternary,
+    TooLarge,
+    or_undefined,
+    split,
+    two_valued,
+)
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.meter import Operation, charge
-from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, ref
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
@@ -30,35 +55,59 @@ from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel, Work
 
-__all__ = ["SPECULATIVE_DEPTH", "Grounder", "SymbolicFrame"]
-
-T = TypeVar("T")
-_Call: TypeAlias = tuple[Symbol, tuple[Value, ...], SymbolicFrame]
-
-_VALUES: Final = ("IF", "'")
-"""Operators that are formulas only if their arguments are."""
+_BRANCHING: Final = ("IF", "CASE")
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
-
-SPECULATIVE_DEPTH: Final = 100
-"""The default limit for the nesting of IFs that test an argument with several possible values.
-
-Both branches get all these values, so a recursion on n also descends from 0 to -1, -2 and so on.  Beyond this
-depth its value counts as undefined.  That can hide a counterexample which needs so deep a recursion.
-"""
-
 _FORMULAS_PER_CHARGE: Final = 500
 """A charge costs as much as a small formula, so the work for many is charged at once."""
+_BINDERS: Final = {
+    Binder.FILTER: ground_filter,
+    Binder.MAP: ground_image,
+    Binder.FUNCTION: ground_function,
+    Binder.CHOOSE: ground_choose,
+}
+_COMPUTED: Final = frozenset((*NATIVE, *SET_FOLDS, *SEQUENCE_FOLDS))
+
+
+class Precision(Enum):
+    """How closely the circuit follows TLA+."""
+
+    FINITE = auto()
+    """Infinite sets are cut to a few elements, so a SAT solver suffices.  CHOOSE is the evaluator's."""
+    INTEGERS = auto()
+    """The same, but integers stay integers."""
+    EXACT = auto()
+    """Also, the solver may give CHOOSE and each undefined formula any value that TLA+ allows.
+
+    So unless there are ``cuts``, every real model of a formula is a model of its circuit.
+    """
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """Where values are cut.
+
+    length    of an unknown sequence.
+    listed    the size of the largest set whose unknown subset has an input for each element.
+    elements  the number of elements in an unknown subset of a larger set.
+    depth     of recursive calls.  A recursion on an unknown n also descends from 0 to -1, -2 and so on.
+    """
+
+    length: int = 2
+    listed: int = 2_000
+    elements: int = 3
+    depth: int = 100
 
 
 class Grounder:
-    """Evaluates terms to symbolic values.
+    """Evaluates terms to symbolic values.  The methods raise TooLarge, and the circuit's OverflowError.
 
-    constants   the values of declared constants; ``operators`` gives the values of declared operators.
-    integers    the range of quantifiers over Int; quantifiers over Nat range over the natural numbers among
-                them.
-    steps       the largest number of formulas; beyond it, the obligation counts as too large.
-    everything  the range of unbounded quantifiers.
+    constants     the values of declared constants; ``operators`` gives the values of declared operators.
+    integers      what is left of Int where it must be listed; ``strings`` likewise.
+    steps         the largest number of formulas; beyond it, the obligation counts as too large.
+    everything    the range of unbounded quantifiers.
+    cuts          in words, each way in which the circuit has left out values.
+    bound_length  if set, it tells a proved bound on the length of each new unknown sequence.
     """
 
     def __init__(
@@ -67,35 +116,48 @@ class Grounder:
         definitions: Mapping[Symbol, Definition],
         integers: Sequence[int],
         steps: int = 250_000,
+        precision: Precision = Precision.FINITE,
     ) -> None:
         self.circuit: Final = circuit
         self.combine: Final = Combine(circuit)
         self.definitions: Final = definitions
-        self.integers = integers
+        self.dependencies: Final = Dependencies(definitions)
+        self.is_exact: Final = precision is Precision.EXACT
+        self.has_integers: Final = precision is not Precision.FINITE
+        self.relations: Final = Relations(self)
+        self.equal: Final = self.relations.equal
+        self.member: Final = self.relations.member
+        self.nowhere: Final = SymbolicFrame({}, None)
+        self.integers = self.combine.window = integers
+        self.limits = Limits()
         self.constants: dict[Symbol, Symbolic] = {}
         self.operators: Callable[[Symbol, tuple[Value, ...], bool], Symbolic | None] = lambda *_: None
         self.everything: list[Value] = []
         self.strings: list[str] = []
+        self.descending = False  # whether CHOOSE takes the last value instead of the first
+        self.bound_length: Callable[[], int | OpaqueSequence | None] | None = None
+        self.cuts: Final[dict[str, None]] = {}
         self.memberships: list[Lit] = []
-        self.guesses: list[Guess] = []
-        self.collected: dict[Symbol, list[Symbolic]] | None = None
-        self.work: Final = Work(steps=10**9, size=6_000)
-        self._touching: dict[Term | Symbol, bool] = {}
+        self.witnesses: list[Symbolic] = []
+        self.witnessed: list[Witnessed] = []
+        self.choices: Final[dict[Hashable, tuple[ListedSet, Symbolic | None]]] = {}
+        self.written: Final[dict[Term, Term | None]] = {}
+        self.work: Final = Work(steps=10**12, size=MAX_ELEMENTS)
+        self.depth = 0
         self._left = steps
         self._uncharged = 0
-        self._speculative_depth = 0
-        self.max_depth = SPECULATIVE_DEPTH
-        self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
-        self.passed: dict[tuple[Term, Value], bool] = {}
-        self.written: Final[dict[Term, Term | None]] = {}
-        self.descending = False  # whether CHOOSE takes the last value instead of the first
-        self._formulas: dict[_Call, Ternary] = {}
-        self._values: dict[_Call, Symbolic | None] = {}
+        self._formulas: Final[dict[Hashable, Ternary]] = {}
+        self._values: Final[dict[Hashable, Symbolic | None]] = {}
+        self._thunks: Final[dict[Hashable, SymbolicThunk]] = {}
+        self._listed: Final[dict[Symbolic | None, tuple[Elements, Lit]]] = {}
 
     def forget(self) -> None:
-        """Clear the cache for defined operators, because the states have changed."""
-        self._formulas.clear()
-        self._values.clear()
+        """Clear the caches, because the constants or the scope have changed."""
+        for known in (self._formulas, self._values, self._listed):
+            known.clear()
+
+    def cut(self, bound: str) -> None:
+        self.cuts[bound] = None
 
     @property
     def is_spent(self) -> bool:
@@ -117,276 +179,243 @@ class Grounder:
             charge(Operation.GROUND_FORMULA, formulas)
 
     def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
-        """Ground a formula to a function of the circuit's inputs. Raises TooLarge at the limit."""
-        self.spend(1)
+        """Ground a formula to a function of the circuit's inputs."""
+        closure, mask = self.dependencies.close(term, env)
+        key = closure, mask and self.dependencies.view(frame, mask)
+        found = self._formulas.get(key)
+        if found is None:
+            try:
+                self.spend(1)
+                found = self._ground_formula(term, env, frame)
+            except TooLarge as error:
+                error.term = error.term or term
+                raise
+            if self.is_exact and found.fails != -found.holds:
+                # The formula has a truth value, although we do not know it.  The cache keeps it the same.
+                guessed = self.circuit.and_((-found.fails, self.circuit.new_input()))
+                found = two_valued(self.circuit.or_((found.holds, guessed)))
+            self._formulas[key] = found
+        return found
+
+    def _ground_formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
+        if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
+            rule = RULES.get(term.op.name)
+            return self._truth(self.value(term, env, frame)) if rule is None else rule(self, term, env, frame)
         if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
-            concrete = self.concretely(term, env)
-            if concrete is not None:
-                return self.truth(concrete)
-            return expand_quantifier(self, term, env, frame)
-        if isinstance(term, Let):
-            return self.formula(term.body, self._let(term, env), frame)
-        if not isinstance(term, Apply):
-            return self.truth(self.value(term, env, frame))
-        op, args = term.op, term.args
-        if self._is_defined(op) and (op.scope, op.name) not in NATIVE and op in self.definitions:
-            return self._ground_definition(self.formula, self._formulas, term, env, frame)
-        if op.kind is Kind.BOUND:
-            found = env.get(op)
-            if isinstance(found, SymbolicThunk):
-                return self.formula(found.term, found.env, frame)
-            if isinstance(found, SymbolicClosure):
-                return self.formula(found.body, found.env | self._arguments(found.params, args, env), frame)
-        if op.kind is not Kind.BUILTIN:
-            return self.truth(self.value(term, env, frame, formula=True))
-        rule = RULES.get(op.name)
-        return self.truth(self.value(term, env, frame)) if rule is None else rule(self, term, env, frame)
+            concrete = self._evaluate(term, env)
+            return ground_quantifier(self, term, env, frame) if concrete is None else self._truth(concrete)
+        if (inner := self._unfold_once(term, env)) is not None:
+            return self.formula(*inner, frame)
+        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and term.op not in self.definitions:
+            return self._truth(self._look_up_constant(term, env, frame, is_formula=True))
+        return self._truth(self.value(term, env, frame))
 
-    def truth(self, value: Symbolic | None) -> Ternary:
-        if isinstance(value, values.Boolean):
-            return Ternary(TRUE, FALSE) if value.value else Ternary(FALSE, TRUE)
-        if isinstance(value, Choice):
-            return Ternary(value.items.get(values.TRUE, FALSE), value.items.get(values.FALSE, FALSE))
-        return UNDEFINED
-
-    def equal(self, a: Symbolic | None, b: Symbolic | None) -> Ternary:
-        if a is None or b is None:
-            return UNDEFINED
-        if isinstance(a, Space) or isinstance(b, Space):
-            return self.combine.all_of((self.subset(a, b), self.subset(b, a)))
-        return self.combine.equal(a, b)
-
-    def member(self, value: Symbolic | None, s: Symbolic | None) -> Ternary:
-        if value is None or s is None:
-            return UNDEFINED
-        space = None if isinstance(value, Value) and isinstance(s, Value) else as_space(s)
-        if space is not None:
-            return member_of_space(self, value, space)
-        return self.combine.member(value, s)
-
-    def subset(self, a: Symbolic | None, b: Symbolic | None) -> Ternary:
-        """``a \\subseteq b``."""
-        if a is None or b is None:
-            return UNDEFINED
-        return self.combine.all_of(
-            self.combine.any_of((self.combine.exact(-g), self.member(e, b)))
-            for e, g in self.items(a)
-            if g != FALSE
-        )
-
-    def items(self, s: Symbolic) -> list[tuple[Value, Lit]]:
-        """The possible elements of a set within the scope, with their guards. Raises TooLarge."""
-        if isinstance(s, Space):
-            return list_elements(self, s)
-        if isinstance(s, LazySet):
-            return list(self.combine.as_set(restrict_to_scope(s, self.integers, self.strings)).items.items())
-        return list(self.combine.as_set(s).items.items())
-
-    def value(self, term: Term, env: Env, frame: SymbolicFrame, formula: bool = False) -> Symbolic | None:
-        """The value of a term; None if it is undefined.  Raises TooLarge."""
-        if isinstance(term, Num):
+    def value(self, term: Term, env: Env, frame: SymbolicFrame) -> Symbolic | None:
+        """The value of a term; None if it is undefined.  Raises Unassigned in an open frame."""
+        if isinstance(term, Num | Str):
             return term.value
-        if isinstance(term, Str):
-            return term.value
-        if isinstance(term, Let):
-            return self.value(term.body, self._let(term, env), frame)
+        if isinstance(term, Apply) and not term.args and term.free:
+            bound = env.get(term.op)
+            if not isinstance(bound, SymbolicThunk):
+                return bound
+        closure, mask = self.dependencies.close(term, env)
+        key = closure, mask and self.dependencies.view(frame, mask)
+        if key not in self._values:
+            try:
+                self._values[key] = self._ground_value(term, env, frame)
+            except TooLarge as error:
+                error.term = error.term or term
+                raise
+        return self._values[key]
+
+    def _ground_value(self, term: Term, env: Env, frame: SymbolicFrame) -> Symbolic | None:
+        if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
+            return self._ground_builtin(term, env, frame)
         if isinstance(term, Bind):
-            concrete = self.concretely(term, env)
-            return concrete if concrete is not None else bind(self, term, env, frame)
+            if term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._as_boolean(self.formula(term, env, frame))
+            concrete = self._evaluate(term, env)
+            return (
+                _BINDERS[term.binder](self, term, env, frame)
+                if concrete is None and term.binder in _BINDERS
+                else concrete
+            )
+        if (inner := self._unfold_once(term, env)) is not None:
+            self.spend(1)
+            return self.value(*inner, frame)
         if not isinstance(term, Apply):
             return None
-        op, args = term.op, term.args
-        if op.kind is Kind.BUILTIN:
-            return self._builtin(term, env, frame)
-        if op.kind is Kind.BOUND:
-            found = env.get(op)
-            if isinstance(found, SymbolicThunk):
-                if frame not in found.memo:
-                    found.memo[frame] = self.value(found.term, found.env, frame)
-                return found.memo[frame]
-            if isinstance(found, SymbolicClosure):
-                self.spend(1)
-                return self.value(found.body, found.env | self._arguments(found.params, args, env), frame)
-            return found
-        if self._is_defined(op):
-            native = NATIVE.get((op.scope, op.name))
-            if native is not None:
-                return native_operator(self, op, args, env, frame)
-            if op not in self.definitions:
-                return None
-            return self._ground_definition(self.value, self._values, term, env, frame)
-        if op.kind is Kind.CONSTANT:
-            if not args:
-                return self.constants.get(op)
-            return lift(
-                self, [self.value(a, env, frame) for a in args], lambda vs: self.operators(op, vs, formula)
-            )
+        op = term.op
+        if (op.scope, op.name) in NATIVE:
+            return self._measure_set(op.name, self.value(term.args[0], env, frame))
+        if (operator := self._find_operator(op, env)) is not None:
+            self.spend(1)
+            is_fold = (op.scope, op.name) in _COMPUTED
+            if is_fold and (folded := ground_fold(self, term, env, frame)) is not None:
+                return folded
+            arguments = self.pass_arguments(operator.params, term.args, env)
+            return call_recursive(self, operator, arguments, frame)
+        if op.kind in (Kind.CONSTANT, Kind.DEFINED):
+            return self._look_up_constant(term, env, frame, is_formula=False)
+        if frame.is_open and op not in frame.state:
+            raise Unassigned(op)
         return frame.state.get(op)
 
-    def _builtin(self, term: Apply, env: Env, frame: SymbolicFrame) -> Symbolic | None:
+    def _ground_builtin(self, term: Apply, env: Env, frame: SymbolicFrame) -> Symbolic | None:
         name, args = term.op.name, term.args
-        if name in RULES and name not in _VALUES:
-            f = self.formula(term, env, frame)
-            if f.holds == TRUE:
-                return values.TRUE
-            if f.fails == TRUE:
-                return values.FALSE
-            return Choice({values.TRUE: f.holds, values.FALSE: f.fails})
         if name == "'":
             return None if frame.following is None else self.value(args[0], env, frame.following)
-        if name == "IF":
-            return self._conditional(args, env, frame)
-        if name == "CASE":
-            return case_of(self, args, env, frame)
-        if name == "EXCEPT":
-            return except_at(self, args, env, frame)
-        parts = []
+        if name in _BRANCHING:
+            arms = list_arms(self, term, env, frame)
+            return self.combine.merge([(guard, self.value(arm, env, frame)) for guard, arm in arms])
+        if name in RULES:
+            return self._as_boolean(self.formula(term, env, frame))
+        if name == "UNION" and isinstance(args[0], Bind) and args[0].binder is Binder.MAP:
+            members, defined = list_images(
+                self, args[0], env, frame
+            )  # listing the set of sets is exponential
+            return self.combine.restrict(unite(self, members), defined)
+        parts: list[Symbolic] = []
         for arg in args:
             part = self.value(arg, env, frame)
-            if part is None:  # stop at once, or an endless F(n - 1) + F(n - 2) would branch at each level
-                return None
-            parts.append(part)
-        if all(isinstance(v, Value) for v in parts):
-            return self.strict(name, tuple(v for v in parts if isinstance(v, Value)))
+            if part is None and not (name == "EXCEPT" and parts):
+                return None  # at once, or an endless F(n - 1) + F(n - 2) would branch at each level
+            parts.append(or_undefined(part))
         return construct(self, name, parts)
 
-    def _conditional(self, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
-        """The value of an IF.  Raises TooLarge."""
-        test, depth = self.formula(args[0], env, frame), self._speculative_depth
-        if any(_is_choice(env.get(symbol), frame) for symbol in args[0].free):
-            if depth == self.max_depth:
-                return None
-            self._speculative_depth += 1
-        try:
-            if test.holds == TRUE:
-                return self.value(args[1], env, frame)
-            if test.fails == TRUE:
-                return self.value(args[2], env, frame)
-            then, otherwise = self.value(args[1], env, frame), self.value(args[2], env, frame)
-            return self.combine.merge([(test.holds, then), (test.fails, otherwise)])
-        finally:
-            self._speculative_depth = depth
+    def _truth(self, value: Symbolic | None) -> Ternary:
+        if isinstance(value, values.Boolean):
+            return ALWAYS if value.value else NEVER
+        if isinstance(value, Choice | Cases):
+            return self.combine.cases([(guard, self._truth(case)) for guard, case in split(value)])
+        return UNDEFINED
+
+    def _as_boolean(self, formula: Ternary) -> Symbolic | None:
+        return self.combine.merge([(formula.holds, values.TRUE), (formula.fails, values.FALSE)])
+
+    def _look_up_constant(
+        self, term: Apply, env: Env, frame: SymbolicFrame, is_formula: bool
+    ) -> Symbolic | None:
+        if not term.args or term.op.kind is not Kind.CONSTANT:
+            return self.constants.get(term.op)
+        arguments = [self.value(argument, env, frame) for argument in term.args]
+        return lift(self, arguments, lambda row: self.operators(term.op, row, is_formula))
+
+    def _measure_set(self, name: str, members: Symbolic | None) -> Symbolic | None:
+        """Cardinality or IsFiniteSet."""
+        if isinstance(members, Value):
+            found = NATIVE["FiniteSets", name]((members,), self.work)
+            return None if isinstance(found, Undefined) else found
+        if name == "Cardinality":
+            return count_elements(self, members)
+        if members is None or estimate_size(self, members) > MAX_ELEMENTS:
+            return None
+        return self.combine.restrict(values.TRUE, self.list_elements(members)[1])
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
         rule = STRICT.get(name)
-        if rule is None:
+        found = None if rule is None else rule(args, self.work)
+        return None if isinstance(found, Undefined) else found
+
+    def list_elements(self, members: Symbolic | None) -> tuple[Elements, Lit]:
+        """The possible elements of a set, and the condition that they are all.  An infinite set is cut."""
+        if members not in self._listed:
+            self._listed[members] = list_elements(self, members)
+        return self._listed[members]
+
+    def list_keys(self, members: Symbolic | None) -> tuple[dict[Value, Lit], Lit]:
+        """Like ``list_elements``, but with concrete elements."""
+        elements, is_whole = self.list_elements(members)
+        keys, are_defined = self.combine.list_concrete(elements)
+        return keys, self.circuit.and_((is_whole, are_defined))
+
+    def unfold(self, term: Term, env: Env) -> tuple[Term, Env]:
+        """Follow definitions, LETs and arguments to the outermost other operator."""
+        while (inner := self._unfold_once(term, env)) is not None:
+            term, env = inner
+        return term, env
+
+    def _unfold_once(self, term: Term, env: Env) -> tuple[Term, Env] | None:
+        if isinstance(term, Let):
+            return term.body, self._bind_let(term, env)
+        if not isinstance(term, Apply) or (term.op.scope, term.op.name) in _COMPUTED:
             return None
-        out = rule(args, self.work)
-        return None if isinstance(out, Undefined) else out
+        if (operator := self._find_operator(term.op, env)) is None:
+            thunk = env.get(term.op)
+            return (thunk.term, thunk.env) if isinstance(thunk, SymbolicThunk) else None
+        if operator.recursive:
+            return None
+        return operator.term, operator.env | self.pass_arguments(operator.params, term.args, env)
 
-    def _is_defined(self, op: Symbol) -> bool:
-        """Whether the symbol has a definition.  In an instance, this can be a declared constant."""
-        return op.kind is Kind.DEFINED or (op.kind is Kind.CONSTANT and op in self.definitions)
+    def _find_operator(self, op: Symbol, env: Env) -> SymbolicClosure | None:
+        """In an instance, a declared constant may have a definition, too."""
+        found = env.get(op) if op.kind is Kind.BOUND else self._thunks.get(op)
+        if found is None and op.kind in (Kind.DEFINED, Kind.CONSTANT) and (own := self.definitions.get(op)):
+            mask = self.dependencies.of(own.body).mask
+            found = self._thunks[op] = SymbolicClosure(own.body, {}, mask, own.params, own.recursive)
+        return found if isinstance(found, SymbolicClosure) else None
 
-    def _ground_definition(
-        self,
-        evaluate: Callable[[Term, Env, SymbolicFrame], T],
-        known: dict[_Call, T],
-        term: Apply,
-        env: Env,
-        frame: SymbolicFrame,
-    ) -> T:
-        """Evaluate the body of a defined operator, once for the same concrete arguments."""
-        key = self._key(term, env, frame)
-        if key is not None and key in known:
-            return known[key]
-        self.spend(1)
-        definition = self.definitions[term.op]
-        out = evaluate(definition.body, self._arguments(definition.params, term.args, env), frame)
-        if key is not None:
-            known[key] = out
-        return out
+    def pass_arguments(self, params: tuple[Symbol, ...], args: tuple[Term, ...], env: Env) -> Env:
+        return {
+            param: self._pass_by_name(arg, env, param.arity) for param, arg in zip(params, args, strict=True)
+        }
 
-    def _arguments(self, params: tuple[Symbol, ...], args: tuple[Term, ...], env: Env) -> Env:
-        return {p: self._argument(p, a, env) for p, a in zip(params, args, strict=True)}
+    def _pass_by_name(self, arg: Term, env: Env, arity: int) -> Symbolic | SymbolicThunk:
+        """Equal arguments get the same object, so that the calls share their results."""
+        if isinstance(arg, Num | Str):
+            return arg.value
+        if isinstance(arg, Apply) and not arg.args and (given := env.get(arg.op)) is not None:
+            return given
+        key, mask = self.dependencies.close(arg, env)
+        if key not in self._thunks:
+            if isinstance(arg, Lambda):
+                self._thunks[key] = SymbolicClosure(arg.body, env, mask, arg.params)
+            elif arity and isinstance(arg, Apply):
+                params = tuple(fresh(f"arg{n}") for n in range(arity))
+                self._thunks[key] = SymbolicClosure(Apply(arg.op, tuple(map(ref, params))), env, mask, params)
+            else:
+                self._thunks[key] = SymbolicThunk(arg, env, mask)
+        return self._thunks[key]
 
-    def _argument(self, param: Symbol, arg: Term, env: Env) -> Symbolic | SymbolicThunk | SymbolicClosure:
-        """Pass an argument by name."""
-        if isinstance(arg, Lambda):
-            return SymbolicClosure(arg.params, arg.body, env)
-        if param.arity and isinstance(arg, Apply) and not arg.args:
-            given = env.get(arg.op)
-            if isinstance(given, SymbolicClosure):
-                return given
-            params = tuple(fresh(f"arg{i}") for i in range(param.arity))
-            return SymbolicClosure(params, Apply(arg.op, tuple(Apply(p) for p in params)), env)
-        if isinstance(arg, Apply) and not arg.args and arg.op.kind is Kind.BOUND:
-            given = env.get(arg.op)
-            if given is not None:
-                return given
-        return SymbolicThunk(arg, env)
-
-    def _let(self, term: Let, env: Env) -> Env:
-        inner = dict(env)
-        for d in term.defs:
-            if d.recursive:
-                raise TooLarge
-            home = dict(inner)
-            inner[d.symbol] = (
-                SymbolicClosure(d.params, d.body, home) if d.params else SymbolicThunk(d.body, home)
-            )
-        return inner
-
-    def _key(self, term: Apply, env: Env, frame: SymbolicFrame) -> _Call | None:
-        """A key for the cache of defined operators; None if an argument is not concrete."""
-        out: list[Value] = []
-        for a in term.args:
-            if isinstance(a, Apply) and a.op.kind is Kind.BOUND and not a.args:
-                found = env.get(a.op)
-                if isinstance(found, Value):
-                    out.append(found)
-                    continue
-            if isinstance(a, Num):
-                out.append(a.value)
+    def _bind_let(self, term: Let, env: Env) -> Env:
+        key, mask = self.dependencies.close(term, env)
+        for number, local in enumerate(term.defs):
+            if not local.params and not local.recursive:
+                env = {**env, local.symbol: self._pass_by_name(local.body, env, 0)}
                 continue
-            return None
-        return (term.op, tuple(out), frame)
+            if (key, number) not in self._thunks:
+                own = mask if local.recursive else self.dependencies.close(local.body, env)[1]
+                operator = SymbolicClosure(local.body, dict(env), own, local.params, local.recursive)
+                if local.recursive:
+                    operator.env[local.symbol] = operator
+                self._thunks[key, number] = operator
+            env = {**env, local.symbol: self._thunks[key, number]}
+        return env
 
-    def concretely(self, term: Term, env: Env) -> Value | None:
-        """The value of a term that contains nothing symbolic; None for other terms."""
-        if self.is_symbolic(term):
+    def _evaluate(self, term: Term, env: Env) -> Value | None:
+        """The evaluator's value for a term that contains nothing symbolic; None for other terms."""
+        reads = self.dependencies.of(term)
+        bound: dict[Symbol, Any] = {symbol: env.get(symbol) for symbol in reads.free}
+        constants: dict[Symbol, Any] = {symbol: self.constants.get(symbol) for symbol in reads.unknown}
+        if reads.mask or (reads.chooses and self.is_exact):
             return None
-        inner: dict[Symbol, Any] = {}
-        for s in term.free:
-            found = env.get(s)
-            if not isinstance(found, Value):
-                return None
-            inner[s] = found
-        constants = {s: v for s, v in self.constants.items() if isinstance(v, Value)}
-        work = Work(steps=_MAX_CONCRETE_STEPS, size=6_000)
-        machine = Machine(
-            Interpretation(constants, definitions=self.definitions, descending=self.descending), work
+        if not all(isinstance(value, Value) for value in (*bound.values(), *constants.values())):
+            return None
+        work = replace(self.work, steps=_MAX_CONCRETE_STEPS)
+        meaning = Interpretation(
+            constants, definitions=self.definitions, descending=self.descending, order=work.order
         )
         try:
-            out = machine.value(term, inner, ConcreteFrame({}, None))
+            found = Machine(meaning, work).value(term, bound, ConcreteFrame({}, None))
         except (OutOfFuel, RecursionError):
             # the caller grounds the term instead; otherwise it would fail here again at each recursion level
             self.spend(_MAX_CONCRETE_STEPS - work.steps)
             return None
-        return None if isinstance(out, Undefined) else tabulate(out)
-
-    def is_symbolic(self, term: Term) -> bool:
-        """Whether the term depends on a variable or on a constant without a concrete value."""
-        known = self._touching.get(term)
-        if known is None:
-            self._touching[term] = False  # provisional result for recursive occurrences
-            known = self._touching[term] = any(self._symbol_touches(t) for t in subterms(term))
-        return known
-
-    def _symbol_touches(self, term: Term) -> bool:
-        if not isinstance(term, Apply):
-            return False
-        kind = term.op.kind
-        if kind is Kind.CONSTANT and term.op not in self.definitions:
-            return bool(term.args) or not isinstance(self.constants.get(term.op), Value)
-        if kind in (Kind.DEFINED, Kind.CONSTANT):
-            definition = self.definitions.get(term.op)
-            return definition is None or self.is_symbolic(definition.body)
-        return kind in (Kind.VARIABLE, Kind.OPAQUE) or is_builtin(term, "'")
-
-
-def _is_choice(argument: object, frame: SymbolicFrame) -> bool:
-    """Whether an argument has been evaluated, and has several possible values."""
-    value = argument.memo.get(frame) if isinstance(argument, SymbolicThunk) else argument
-    return isinstance(value, Choice)
+        if isinstance(found, Undefined):
+            return None
+        found = tabulate(found)
+        is_hidden_test = (
+            isinstance(term, Bind) and term.binder is Binder.FILTER and isinstance(found, LazySet)
+        )
+        return None if is_hidden_test and self.has_integers else found

@@ -11,13 +11,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import ClassVar, Final
+from functools import partial
+from typing import Final
 
-from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
-from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
+from tlaverify.encodings.finite.elements import pick_among, pick_element
 from tlaverify.encodings.finite.environment import SymbolicFrame
-from tlaverify.encodings.finite.ground import SPECULATIVE_DEPTH, Grounder
-from tlaverify.encodings.finite.guesses import instances
+from tlaverify.encodings.finite.ground import Grounder, Limits
+from tlaverify.encodings.finite.quantifiers import list_refinements
+from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import (
     Choice,
     Space,
@@ -25,21 +27,17 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicFunction,
     SymbolicSet,
     Ternary,
+    TooLarge,
+    decode,
 )
-from tlaverify.encodings.finite.type_facts import TypeFacts, is_primed, is_symbol
-from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.encodings.finite.type_facts import TypeFacts
+from tlaverify.encodings.finite.unconstrained import actions_of, any_similar_value
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Kind, Str, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Bind, Kind, Str, Symbol, Term, conjunction
 from tlaverify.models.evaluate import values
-from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
-from tlaverify.models.evaluate.steps import StepFunction, is_unbounded
-from tlaverify.models.evaluate.values import ORDER, LazySet, Model, Value, function
-
-_DEFAULT_SEQUENCE_LENGTH: Final = 2
-"""Default maximum length of sequences whose elements cannot be enumerated."""
+from tlaverify.models.evaluate.values import ORDER, Model, Value
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,18 +50,17 @@ class SearchBounds:
                 disjoint and have ``models`` elements.
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
-    depth       the largest nesting of IFs on unknown arguments, which limits recursions.
+    depth       the largest nesting of recursive calls.
 
     Models of exact queries suggest further values (``explain.counterexample.models``):
 
     numbers     additional integers.
     sizes       for single constants, the number of elements of a set, or the value of a number that is an
                 interval's bound.
-    longest     the largest length of sequences, which are then grounded element by element.  If it is 0,
-                short sequences are listed as a whole.
+    longest     the largest length of sequences; 0 for the default.
 
     free        the possible next values of a variable that the action does not determine in all its cases.
-                0: its old value, or one that another case assigns.  1: any value of the same kind.  2: any
+                0: any value of its type.  1: any value of the same kind.  2: any
                 value.
     """
 
@@ -72,7 +69,7 @@ class SearchBounds:
     loose: bool = False
     steps: int = 250_000
     descending: bool = False
-    depth: int = SPECULATIVE_DEPTH
+    depth: int = Limits().depth
     numbers: tuple[int, ...] = ()
     sizes: tuple[tuple[Symbol, int], ...] = ()
     longest: int = 0
@@ -108,8 +105,6 @@ class Unknowns:
     work  the limit on conjunctions, as for ``Circuit``.
     """
 
-    _GROUNDER: ClassVar = Grounder
-
     def __init__(
         self,
         declared: Iterable[Symbol],
@@ -121,9 +116,9 @@ class Unknowns:
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
-        self.grounder: Final = self._GROUNDER(self.circuit, definitions, scope.integers(), scope.steps)
+        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps)
         self.grounder.descending = scope.descending
-        self.grounder.max_depth = scope.depth
+        self.grounder.limits = Limits(length=scope.longest or Limits().length, depth=scope.depth)
         self.next: Final = SymbolicFrame({}, None)
         self.now: Final = SymbolicFrame({}, self.next)
         self._definitions: Final = definitions
@@ -133,8 +128,6 @@ class Unknowns:
         self.sizes: list[Lit] = []
         self.as_model_values: list[Lit] = []
         """The literals that give a model value to each constant without a type, such as ``NULL``."""
-        self._wide = False
-        self._open: list[Symbol] = []
         self.grounder.operators = self._operator
         self.grounder.strings = self._type_facts.strings()
         self._make([s for s in declared if s.kind in (Kind.CONSTANT, Kind.VARIABLE)])
@@ -163,64 +156,34 @@ class Unknowns:
             left.remove(chosen)
             self._add(chosen, self._type_facts.typing_fact(chosen) if ready else None)
         self.grounder.everything = self._everything()
-        steps = self._steps() if self._open else {}
-        actions = actions_of(self._type_facts) if self._open and self.scope.free else []
-        determined = PrimedMentions(self._type_facts, self._definitions).always(actions)
-        for symbol in self._open:
-            now = self.now.state[symbol]
-            found = steps.get(symbol)
-            if actions and symbol not in determined:
-                self.next.state[symbol] = any_similar_value(
-                    self.grounder, [now, *(found or ())], self._choice, self.scope.free > 1
-                )
-            elif found:
-                self.next.state[symbol] = self._like([now, *found])
-            else:
-                self._wide = True
-                self.next.state[symbol] = self._unknown(self._type_facts.typing_fact(symbol), self.now)
-                self._wide = False
-
-    def _steps(self) -> dict[Symbol, list[Symbolic]]:
-        """The values that the actions among the facts may assign to the variables."""
-        collected: dict[Symbol, list[Symbolic]] = {s: [] for s in self._open}
-        self.grounder.collected = collected
-        try:
-            for fact in self._type_facts.conjuncts:
-                if mentions_next(fact, self._definitions):
-                    self.grounder.formula(fact, {}, self.now)
-        except TooLarge:
-            collected = {}
-        self.grounder.collected = None
         self.grounder.forget()
-        return collected
+        self.now.views.clear()
+        if self.now.state:
+            builder = StepBuilder(self.grounder, [*self.now.state], self.now.state, self._free, self._widen)
+            self.next.state.update(builder.build(conjunction(actions_of(self._type_facts))).state)
 
-    def _like(self, shapes: list[Symbolic]) -> Symbolic:
-        """Create an unknown that ranges over every possible value of the values in ``shapes``."""
-        combine = self.grounder.combine
+    def _free(self, variable: Symbol) -> Symbolic:
+        """The next value of a variable that the action does not assign."""
+        if not self.scope.free:
+            return self._widen(variable)
+        return any_similar_value(
+            self.grounder, [self.now.state[variable], self._widen(variable)], self.scope.free > 1
+        )
+
+    def _widen(self, variable: Symbol) -> Symbolic:
+        """Another unknown of the variable's type, with one more number."""
+        self.set_integers(self.scope.integers(more=1))
         try:
-            stock = dict.fromkeys(v for s in shapes for v in combine.as_set(s).items)
-            out = {v: self.circuit.new_input() for v in stock}
-            self.grounder.memberships.extend(out.values())
-            return SymbolicSet(out)
-        except TooLarge:
-            pass
-        functions = [combine.as_function(s) for s in shapes]
-        found = [f for f in functions if f is not None]
-        partial = any(f.guards for f in found)
-        if len(found) == len(shapes) and (partial or len({frozenset(f.items) for f in found}) == 1):
-            columns: dict[Value, list[Symbolic]] = {}
-            for f in found:
-                for k, item in f.items.items():
-                    columns.setdefault(k, []).append(item)
-            return SymbolicFunction(
-                {k: self._like(items) for k, items in columns.items()},
-                {
-                    k: self.circuit.new_input()
-                    for k, items in columns.items()
-                    if len(items) < len(found) or any(k in f.guards for f in found)
-                },
-            )
-        return self._choice(list(dict.fromkeys(v for s in shapes for _, v in combine.alternatives(s))))
+            return self._unknown(self._type_facts.typing_fact(variable), self.now)
+        finally:
+            self.set_integers(self.scope.integers())
+
+    def set_integers(self, integers: Iterable[int]) -> None:
+        self.grounder.integers = tuple(integers)
+        self.grounder.forget()
+
+    def _subset_of(self, members: Symbolic) -> Symbolic:
+        return pick_element(self.grounder, Space("SUBSET", (members,)))
 
     def _add(self, symbol: Symbol, fact: tuple[str, Term] | None) -> None:
         if symbol.kind is Kind.CONSTANT:
@@ -234,28 +197,6 @@ class Unknowns:
         else:
             self.now.state[symbol] = self._unknown(fact, self.now)
         self.sizes.extend(self.memberships[before:])
-        step = self._step(symbol)
-        if step is not None:
-            found = self.grounder.value(step, {}, self.now)
-            if found is not None and not isinstance(found, (Space, LazySet)):
-                self.next.state[symbol] = found
-                return
-        self._open.append(symbol)
-
-    def _step(self, symbol: Symbol) -> Term | None:
-        """The term e of a fact ``x' = e`` whose symbols already have values."""
-        for fact in self._type_facts.conjuncts:
-            if is_builtin(fact, "="):
-                left, right = fact.args
-                mine = is_builtin(left, "'") and is_symbol(left.args[0], symbol)
-                if mine and not self._missing([right]) and not is_primed(right):
-                    return right
-            if is_builtin(fact, "UNCHANGED"):
-                inside = self._type_facts.unfold_head(fact.args[0])
-                parts = inside.args if is_builtin(inside, "<<>>") else (inside,)
-                if any(is_symbol(p, symbol) for p in parts):
-                    return Apply(symbol)
-        return None
 
     def _ready(self, symbol: Symbol) -> bool:
         fact = self._type_facts.typing_fact(symbol)
@@ -270,7 +211,7 @@ class Unknowns:
     def _unknown(self, fact: tuple[str, Term] | None, frame: SymbolicFrame) -> Symbolic:
         """A new unknown of the type that the fact gives."""
         if fact is None:
-            return self._choice(self._everything())
+            return pick_among(self.grounder, self._everything())
         relation, term = fact
         if relation == "pointwise":
             return self._pointwise(term, frame)
@@ -279,7 +220,7 @@ class Unknowns:
             raise TooLarge
         if relation == "=":
             return found
-        return self._subset_of(found) if relation == "\\subseteq" else self._element_of(found)
+        return self._subset_of(found) if relation == "\\subseteq" else pick_element(self.grounder, found)
 
     def _pointwise(self, term: Term, frame: SymbolicFrame) -> Symbolic:
         """A function whose value for each argument is in a set that depends on the argument."""
@@ -291,75 +232,14 @@ class Unknowns:
             raise TooLarge
         out: dict[Value, Symbolic] = {}
         guards: dict[Value, Lit] = {}
-        for key, guard in self.grounder.items(domain):
+        for key, guard in self.grounder.list_keys(domain)[0].items():
             within = self.grounder.value(term.body, {bound.symbol: key}, frame)
             if within is None:
                 raise TooLarge
-            out[key] = self._element_of(within)
+            out[key] = pick_element(self.grounder, within)
             if guard != TRUE:
                 guards[key] = guard
         return SymbolicFunction(out, guards)
-
-    def _subset_of(self, s: Symbolic) -> SymbolicSet:
-        out: dict[Value, Lit] = {}
-        for v, g in self._items(s):
-            if g != FALSE:
-                out[v] = self.circuit.new_input()
-                self.grounder.memberships.append(out[v])
-        return SymbolicSet(out)
-
-    def _items(self, s: Symbolic) -> list[tuple[Value, Lit]]:
-        if not self._wide:
-            return self.grounder.items(s)
-        wide = Grounder(self.circuit, self._definitions, self.scope.integers(more=1))
-        wide.max_depth = self.scope.depth
-        wide.strings = self.grounder.strings
-        return wide.items(s)
-
-    def _element_of(self, s: Symbolic) -> Symbolic:
-        if isinstance(s, Powerset):
-            return self._subset_of(s.base)
-        if isinstance(s, Space) and s.op == "SUBSET":
-            return self._subset_of(s.parts[0])
-        if isinstance(s, FunctionSet) or (isinstance(s, Space) and s.op == "[->]"):
-            domain, codomain = (s.domain, s.codomain) if isinstance(s, FunctionSet) else s.parts
-            keys = [(k, g) for k, g in self.grounder.items(domain) if g != FALSE]
-            return SymbolicFunction(
-                {k: self._element_of(codomain) for k, _ in keys},
-                {k: g for k, g in keys if g != TRUE},
-                domain if isinstance(domain, Value) and is_unbounded(domain) and keys else None,
-            )
-        if isinstance(s, RecordSet):
-            return SymbolicFunction({f: self._element_of(v) for f, v in s.fields})
-        if isinstance(s, Product):
-            return SymbolicFunction({i: self._element_of(f) for i, f in enumerate(s.factors, 1)})
-        if self.scope.longest and isinstance(s, Sequences):
-            return self._sequence_of(s.base)
-        if isinstance(s, Space) and s.op == "Seq":  # its elements cannot be listed
-            return self._sequence_of(s.parts[0])
-        return self._choice([v for v, g in self._items(s) if g != FALSE])
-
-    def _sequence_of(self, s: Symbolic) -> Symbolic:
-        """A sequence of elements of ``s``.  If index i is in its domain, so are all smaller indices."""
-        if s == frozenset():
-            return ()
-        guards: dict[Value, Lit] = {}
-        guard = TRUE
-        for i in range(1, (self.scope.longest or _DEFAULT_SEQUENCE_LENGTH) + 1):
-            there = self.circuit.new_input()
-            self.grounder.memberships.append(there)
-            guard = guards[i] = self.circuit.and_((guard, there))
-        return SymbolicFunction({k: self._element_of(s) for k in guards}, guards)
-
-    def _choice(self, options: list[Value]) -> Symbolic:
-        if not options:
-            raise TooLarge
-        ordered = sorted(options, key=_simplicity_key)
-        return (
-            ordered[0]
-            if len(ordered) == 1
-            else Choice(dict(zip(ordered, self.circuit.one_of(len(ordered)), strict=True)))
-        )
 
     def _everything(self) -> list[Value]:
         """A few values of each kind that occurs."""
@@ -382,39 +262,20 @@ class Unknowns:
         table = self._tables.setdefault(symbol, {})
         if args not in table:
             options: list[Value] = [values.FALSE, values.TRUE] if formula else self._everything()
-            table[args] = self._choice(options)
+            table[args] = pick_among(self.grounder, options)
         return table[args]
 
     def learn(self, true: frozenset[Lit]) -> list[Lit]:
         """Return clauses that refute the wrong guesses of the model with the true inputs ``true``."""
-        known: dict[Lit, bool] = {}
         try:
-            return instances(self.grounder, lambda lit: self._holds(lit, true, known))
+            return list_refinements(self.grounder, Assignment(self.circuit, true))
         except (TooLarge, OverflowError, RecursionError):
             return []
 
     def read(self, true: frozenset[Lit]) -> Candidate:
         """Decode the model whose set of true inputs is ``true``."""
-        known: dict[Lit, bool] = {}
-
-        def holds(lit: Lit) -> bool:
-            return self._holds(lit, true, known)
-
-        def value(v: Symbolic) -> Value:
-            if isinstance(v, Choice):
-                return next((x for x, g in v.items.items() if holds(g)), Model("undefined"))
-            if isinstance(v, SymbolicSet):
-                return frozenset(x for x, g in v.items.items() if holds(g))
-            if isinstance(v, SymbolicFunction):
-                items = {k: value(x) for k, x in v.items.items() if holds(v.guards.get(k, TRUE))}
-                if v.numbers is None:
-                    return function(items)
-                known = {k: x for k, x in items.items() if isinstance(k, int)}
-                return StepFunction(v.numbers, known)
-            if isinstance(v, Space):
-                raise TooLarge
-            return v
-
+        model = Assignment(self.circuit, true)
+        value = partial(decode, model=model)
         candidate = Candidate(
             {s: value(v) for s, v in self.grounder.constants.items()},
             {s: {a: value(v) for a, v in t.items()} for s, t in self._tables.items()},
@@ -422,29 +283,10 @@ class Unknowns:
             {s: value(v) for s, v in self.next.state.items()},
             descending=self.scope.descending,
         )
-        charge(Operation.GATE, len(known))
+        charge(Operation.GATE, len(model.known))
         return candidate
-
-    def _holds(self, lit: Lit, true: frozenset[Lit], known: dict[Lit, bool]) -> bool:
-        node = abs(lit)
-        if node == TRUE:
-            found = True
-        elif node in known:
-            found = known[node]
-        else:
-            parts = self.circuit.parts(node)
-            found = node in true if parts is None else all(self._holds(p, true, known) for p in parts)
-            known[node] = found
-        return found if lit > 0 else not found
 
 
 def formula_of(unknowns: Unknowns, term: Term) -> Ternary:
     """The formula's truth value in the unknown states."""
     return unknowns.grounder.formula(term, {}, unknowns.now)
-
-
-def _simplicity_key(value: Value) -> tuple[object, ...]:
-    """Sort key that puts simple values first, so that counterexamples are simple."""
-    if isinstance(value, int):
-        return 1, abs(value), value < 0
-    return 2 if isinstance(value, Model) and not value.name.startswith("choice!") else 0, ORDER.key(value)

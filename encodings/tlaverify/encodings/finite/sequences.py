@@ -8,8 +8,8 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
-from tlaverify.encodings.finite.symbolic import Choice, Symbolic, SymbolicFunction
-from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
+from tlaverify.encodings.finite.combine import as_function, make_function
+from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
@@ -32,32 +32,30 @@ class SymbolicSequence:
         return self.there[n] if n < len(self.there) else FALSE
 
 
-def as_sequence(grounder: Grounder, value: Symbolic) -> SymbolicSequence | None:
-    """Convert to a SymbolicSequence; None for an undivided value or a domain other than ``1..n``."""
-    if isinstance(value, FiniteFunction):
-        value = SymbolicFunction(dict(pairs(value)))
-    if not isinstance(value, SymbolicFunction):
-        return None
-    keys: list[Value] = list(range(1, len(value.items) + 1))
-    if set(keys) != set(value.items):
-        return None
-    there = [value.guards.get(k, TRUE) for k in keys]
-    circuit = grounder.circuit
-    exact = circuit.and_(circuit.or_((a, -b)) for a, b in pairwise(there))
-    return SymbolicSequence([value.items[k] for k in keys], there, exact)
+def as_sequence(grounder: Grounder, f: SymbolicFunction) -> SymbolicSequence:
+    """The part of a function that has the arguments 1, 2, 3 and so on."""
+    others, circuit = f.domain(), grounder.circuit
+    there: list[Lit] = []
+    while len(there) + 1 in others:
+        there.append(others.pop(len(there) + 1))
+    items = [f.items[index] for index in range(1, len(there) + 1)]
+    if f.is_sequence:
+        return SymbolicSequence(items, there, TRUE)
+    in_order = (circuit.or_((a, -b)) for a, b in pairwise(there))
+    return SymbolicSequence(items, there, circuit.and_([*in_order, *(-guard for guard in others.values())]))
 
 
 def _len(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
-    return Choice(dict(_lengths(grounder, s).items()))
+    return grounder.combine.merge(_list_lengths(grounder, s))
 
 
-def _lengths(grounder: Grounder, s: SymbolicSequence) -> dict[int, Lit]:
-    """For each length, whether the value is a sequence of this length."""
-    out: dict[int, Lit] = {}
-    for n in range(len(s.items) + 1):
-        first = s.there[n - 1] if n else TRUE
-        out[n] = grounder.circuit.and_((s.exact, first, -s.longer(n)))
-    return {n: g for n, g in out.items() if g != FALSE}
+def _list_lengths(grounder: Grounder, s: SymbolicSequence) -> list[tuple[Lit, int]]:
+    """For each length, the condition that the value is a sequence of this length."""
+    circuit = grounder.circuit
+    guards = [circuit.and_((s.exact, last, -more)) for last, more in pairwise([TRUE, *s.there, FALSE])]
+    if s.exact == TRUE:
+        circuit.note_cover(guards)
+    return [(guard, length) for length, guard in enumerate(guards) if guard != FALSE]
 
 
 def _head(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
@@ -65,41 +63,47 @@ def _head(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> 
 
 
 def _tail(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
-    guard = grounder.circuit.and_((s.exact, s.longer(0)))
-    return grounder.combine.merge([(guard, _as_function(s.items[1:], s.there[1:]))]) if s.items else None
+    defined = grounder.circuit.and_((s.exact, s.longer(0)))
+    there = [grounder.circuit.and_((s.exact, guard)) for guard in s.there[1:]]
+    return grounder.combine.restrict(make_sequence(s.items[1:], there), defined)
 
 
 def _append(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
-    return _concatenate_sequences(grounder, s, SymbolicSequence(rest, [TRUE], TRUE))
+    return _concatenation(grounder, s, [make_sequence(rest, [TRUE])])
 
 
 def _concatenation(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
-    other = as_sequence(grounder, rest[0])
-    return None if other is None else _concatenate_sequences(grounder, s, other)
+    if (other := as_function(rest[0])) is None:
+        return None
+    t = as_sequence(grounder, other)
+    there = [grounder.circuit.and_((t.exact, guard)) for guard in t.there]
+    lengths = _list_lengths(grounder, s)
+    cases = [(guard, make_sequence([*s.items[:n], *t.items], [TRUE] * n + there)) for guard, n in lengths]
+    return grounder.combine.restrict(grounder.combine.merge(cases), t.exact)
 
 
-def _concatenate_sequences(grounder: Grounder, s: SymbolicSequence, t: SymbolicSequence) -> Symbolic | None:
-    circuit = grounder.circuit
-    lengths = _lengths(grounder, s)
-    items: list[Symbolic] = []
-    there: list[Lit] = []
-    for i in range(len(s.items) + len(t.items)):
-        cases: list[tuple[Lit, Symbolic]] = [(s.there[i], s.items[i])] if i < len(s.items) else []
-        for n, guard in lengths.items():
-            if 0 <= i - n < len(t.items):
-                cases.append((circuit.and_((guard, t.there[i - n])), t.items[i - n]))
-        item = grounder.combine.merge(cases)
-        if item is None:
-            break
-        items.append(item)
-        there.append(circuit.or_(g for g, _ in cases))
-    return grounder.combine.merge([(circuit.and_((s.exact, t.exact)), _as_function(items, there))])
+def _subsequence(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
+    combine = grounder.combine
+    cases: list[tuple[Lit, Symbolic]] = []
+    for guard, (first, last) in combine.pair_up([combine.alternatives(end) for end in rest]):
+        if not isinstance(first, int) or not isinstance(last, int):
+            continue
+        if first > last:
+            cases.append((guard, ()))
+        elif first >= 1:
+            part = s.items[first - 1 : last]
+            cases.append(
+                (grounder.circuit.and_((guard, s.longer(last - 1))), make_sequence(part, [TRUE] * len(part)))
+            )
+    return combine.restrict(combine.merge(cases), s.exact)
 
 
-def _as_function(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:
-    keys: list[Value] = list(range(1, len(items) + 1))
-    guards = {k: g for k, g in zip(keys, there, strict=True) if g != TRUE}
-    return SymbolicFunction(dict(zip(keys, items, strict=True)), guards)
+def make_sequence(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:
+    """The sequence of the items that are there.  Each literal must imply the one before it."""
+    made = make_function(dict(enumerate(items, 1)), dict(enumerate(there, 1)))
+    if isinstance(made, SymbolicFunction):
+        made.is_sequence = True
+    return made
 
 
 _Rule = Callable[["Grounder", SymbolicSequence, Sequence[Symbolic]], Symbolic | None]
@@ -107,6 +111,7 @@ OPERATORS: Final[Mapping[str, _Rule]] = {
     "Len": _len,
     "Head": _head,
     "Tail": _tail,
+    "SubSeq": _subsequence,
     "Append": _append,
     "\\o": _concatenation,
 }

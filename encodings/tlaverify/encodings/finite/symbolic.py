@@ -1,29 +1,80 @@
 """Values that depend on the inputs of a circuit.
 
-- ``Choice``: one of several concrete values, each with a guard.  At most one guard is true.  If none is, the
-  value is undefined.
-- ``SymbolicSet``: a set with fixed possible elements.  Each has a guard, which says whether it is in the set.
-- ``SymbolicFunction``: a function with fixed possible arguments and symbolic values.  Arguments can also have
-  guards.
+For given inputs, a symbolic value is either the term's value in TLA+, or *undefined*: nothing is known of it.
+None is undefined for all inputs.  A ``Choice`` or ``Cases`` is undefined if none of its guards is true, and
+at most one is.  The other classes are always defined, although their parts need not be.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Final, NamedTuple
 
-from tlaverify.encodings.finite.circuit import TRUE, Lit
-from tlaverify.models.evaluate.steps import nearest
-from tlaverify.models.evaluate.values import Value
+from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
+from tlaverify.kernel.term import Term
+from tlaverify.models.evaluate.steps import StepFunction, nearest
+from tlaverify.models.evaluate.values import Model, Value, function
+
+
+class TooLarge(Exception):
+    """A value has too many alternatives to list.  ``term`` is the innermost term that needed them."""
+
+    term: Term | None = None
+
+
+@dataclass(eq=False)
+class _Guarded:
+    items: dict[Value, Lit]
+
+    @cached_property
+    def keys(self) -> frozenset[Value]:
+        return frozenset(self.items)
+
+
+class Choice(_Guarded):
+    """One of several concrete values, each with its guard."""
+
+
+class SymbolicSet(_Guarded):
+    """A set with concrete possible elements.  The guard of each says whether it is in the set."""
 
 
 @dataclass(eq=False, slots=True)
-class Choice:
-    items: dict[Value, Lit]
+class Cases:
+    """One of several symbolic values of different kinds, such as a record or a null value."""
+
+    items: list[tuple[Lit, Symbolic]]
+
+
+@dataclass(frozen=True, slots=True)
+class SymbolicInt:
+    """An integer node of the circuit."""
+
+    node: int
 
 
 @dataclass(eq=False, slots=True)
-class SymbolicSet:
-    items: dict[Value, Lit]
+class ListedSet:
+    """A set whose elements have too many possible values for a ``SymbolicSet``.  They may be equal."""
+
+    items: list[tuple[Symbolic, Lit]]
+
+
+@dataclass(eq=False, slots=True)
+class OpaqueSequence:
+    """A sequence of which only the length is known."""
+
+    length: SymbolicInt
+
+
+@dataclass(eq=False, slots=True)
+class RecursiveFunction:
+    """A function inside its own definition.  ``at`` computes a value; ``domain`` has the guards."""
+
+    domain: dict[Value, Lit]
+    at: Callable[[Value], Symbolic | None]
 
 
 @dataclass(eq=False, slots=True)
@@ -32,11 +83,13 @@ class SymbolicFunction:
 
     numbers  Nat or Int if this is the domain, of which ``items`` only contains a few numbers.  Any other
              number has the value at the nearest smaller one (``evaluate.steps``).
+    is_sequence  whether the domain is known to be ``1..n`` for some n.
     """
 
     items: dict[Value, Symbolic]
     guards: dict[Value, Lit] = field(default_factory=dict)
     numbers: Value | None = None
+    is_sequence: bool = False
 
     def at(self, key: Value) -> Symbolic | None:
         """The value at ``key``; None if it is outside the domain."""
@@ -50,20 +103,88 @@ class SymbolicFunction:
         return {k: self.guards.get(k, TRUE) for k in self.items}
 
 
-@dataclass(frozen=True, slots=True)
-class Ternary:
+class Ternary(NamedTuple):
     """A three-valued formula: TRUE if ``holds``, FALSE if ``fails``, otherwise undefined."""
 
     holds: Lit
     fails: Lit
 
 
+ALWAYS: Final = Ternary(TRUE, FALSE)
+NEVER: Final = Ternary(FALSE, TRUE)
+UNDEFINED: Final = Ternary(FALSE, FALSE)
+
+
+def negate(formula: Ternary) -> Ternary:
+    return Ternary(formula.fails, formula.holds)
+
+
+def two_valued(lit: Lit) -> Ternary:
+    return Ternary(lit, -lit)
+
+
 @dataclass(eq=False, slots=True)
 class Space:
-    """A set built by ``op`` (SUBSET, [->], RECSET, \\X, Seq, \\cup) from symbolic parts."""
+    r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .. or "filter".
+
+    test  for a filter, the condition on an element of its only part.
+    most  for a filter, the size or length beyond which no element passes the test, if that is known.
+    """
 
     op: str
     parts: tuple[Symbolic, ...]
+    test: Callable[[Symbolic], Ternary] | None = None
+    most: int | None = None
 
 
-Symbolic = Value | Choice | SymbolicSet | SymbolicFunction | Space
+Symbolic = (
+    Value
+    | Choice
+    | Cases
+    | SymbolicInt
+    | SymbolicSet
+    | ListedSet
+    | Space
+    | SymbolicFunction
+    | OpaqueSequence
+    | RecursiveFunction
+)
+Elements = list[tuple[Symbolic, Lit]]
+"""The possible elements of a set, each with the condition that it is one."""
+
+
+def or_undefined(value: Symbolic | None) -> Symbolic:
+    """A value for a container.  Each undefined one is a new object, since results are cached by identity."""
+    return Choice({}) if value is None else value
+
+
+def split(value: Symbolic) -> list[tuple[Lit, Symbolic]]:
+    """The cases of a value, with their guards."""
+    if isinstance(value, Choice):
+        return [(guard, item) for item, guard in value.items.items()]
+    return value.items if isinstance(value, Cases) else [(TRUE, value)]
+
+
+def decode(value: Symbolic, model: Assignment) -> Value:
+    """The concrete value in a model.  An undefined part becomes the model value ``undefined``."""
+    if isinstance(value, Value):
+        return value
+    if isinstance(value, Choice | Cases):
+        return next((decode(item, model) for guard, item in split(value) if model.holds(guard)), NO_VALUE)
+    if isinstance(value, SymbolicInt):
+        return model.evaluate(value.node)
+    if isinstance(value, SymbolicSet):
+        return frozenset(item for item, guard in value.items.items() if model.holds(guard))
+    if isinstance(value, ListedSet):
+        return frozenset(decode(item, model) for item, guard in value.items if model.holds(guard))
+    if not isinstance(value, SymbolicFunction):
+        return NO_VALUE
+    items = {
+        k: decode(item, model) for k, item in value.items.items() if model.holds(value.guards.get(k, TRUE))
+    }
+    if value.numbers is None:
+        return function(items)
+    return StepFunction(value.numbers, {k: item for k, item in items.items() if isinstance(k, int)})
+
+
+NO_VALUE: Final = Model("undefined")

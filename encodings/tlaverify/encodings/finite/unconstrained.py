@@ -10,10 +10,11 @@ only a property of the next state.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.encodings.finite.combine import SETS, as_function
+from tlaverify.encodings.finite.elements import pick_among
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, SymbolicSet
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.kernel.mentions import mentions_next
@@ -113,35 +114,30 @@ class PrimedMentions:
         return frozenset(s for s in (*found, *inside) if s.kind is Kind.VARIABLE)
 
 
-def any_similar_value(
-    grounder: Grounder, shapes: Sequence[Symbolic], choice: Callable[[list[Value]], Symbolic], any_kind: bool
-) -> Symbolic:
+def any_similar_value(grounder: Grounder, shapes: Sequence[Symbolic], any_kind: bool) -> Symbolic:
     """Create an unknown that ranges over the values in ``shapes`` and other values of the same kinds.
 
     Functions also get other values, and sets other elements.
 
-    choice    makes an unknown that is one of the given values.
     any_kind  whether to include a value that differs from all others.
 
     Raises TooLarge.
     """
     combine, circuit = grounder.combine, grounder.circuit
-    functions = [f for s in shapes if (f := combine.as_function(s)) is not None and f.items]
+    functions = [f for s in shapes if (f := as_function(s)) is not None and f.items]
     if len(functions) == len(shapes):
         keys = dict.fromkeys(k for f in functions for k in f.items)
         always = {k for k in keys if all(k in f.items and k not in f.guards for f in functions)}
         items = {k: [f.items[k] for f in functions if k in f.items] for k in keys}
         return SymbolicFunction(
-            {k: any_similar_value(grounder, found, choice, any_kind) for k, found in items.items()},
+            {k: any_similar_value(grounder, found, any_kind) for k, found in items.items()},
             {k: circuit.new_input() for k in keys if k not in always},
             functions[0].numbers,
         )
-    try:
-        stock = dict.fromkeys(v for s in shapes for v in combine.as_set(s).items)
-    except TooLarge:
-        return choice(
-            _with_similar(grounder, (v for s in shapes for _, v in combine.alternatives(s)), any_kind)
-        )
+    if not all(isinstance(shape, SETS) for shape in shapes):
+        known = (value for shape in shapes for _, value in combine.alternatives(shape))
+        return pick_among(grounder, _with_similar(grounder, known, any_kind))
+    stock = dict.fromkeys(value for shape in shapes for value in grounder.list_keys(shape)[0])
     elements = {v: circuit.new_input() for v in _with_similar(grounder, stock, any_kind)}
     grounder.memberships.extend(elements.values())
     return SymbolicSet(elements)

@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.explain.counterexample.finite_search import interpretation_of, statements
 from tlaverify.explain.counterexample.focus import FailingCase
-from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.term import Term, builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.solvers.circuits import Solver
 from tlaverify.solvers.incremental import Open
 
 _MAX_TRIES: Final = 6

@@ -9,13 +9,12 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
-from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
@@ -25,6 +24,7 @@ from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, tru
 from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import terms_of
+from tlaverify.solvers.circuits import Solver
 from tlaverify.solvers.incremental import LocalContext, Open
 
 SCOPES: Final = (

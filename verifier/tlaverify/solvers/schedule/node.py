@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Final, cast
 
 from tlaverify.solvers.pool import Pool
+from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.identity import versions
 from tlaverify.solvers.schedule.job import run_one
 from tlaverify.solvers.schedule.task import Task
@@ -49,21 +50,28 @@ def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | V
     """Prove the obligation of a Task as a local worker would.  Returns a pickled Report, or Refused.
 
     settings  the pickled Plan.
-    message   the pickled Task, with all definitions.
+    message   the pickled Task, with all definitions; or a WorkerCall.
     """
     if versions() != expected:
         return VersionMismatch(versions())
-    task = cast(Task, pickle.loads(message))
-    obligation = Receiver().unpack(task.message)
+    task = cast(Task | WorkerCall, pickle.loads(message))
     pool = _pool_for(settings)
     try:
-        report = run_one(obligation, task.prior, task.plan, pool)
+        report = _run(task, pool)
     except BaseException:
         pool.close()
         raise
     with _LOCK:
         _IDLE.setdefault(_digest(settings), []).append(pool)
     return pickle_message(report)
+
+
+def _run(task: Task | WorkerCall, pool: Pool) -> object:
+    if isinstance(task, Task):
+        return run_one(Receiver().unpack(task.message), task.prior, task.plan, pool)
+    results: list[object] = []
+    list(pool.run([CallJob(task, results.append)]))
+    return results
 
 
 def _pool_for(settings: bytes) -> Pool:

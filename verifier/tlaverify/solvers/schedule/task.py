@@ -35,6 +35,7 @@ from tlaverify.solvers.driver import Driver, OptionValue
 from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key
 from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
+from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
 from tlaverify.solvers.schedule.portfolio import Pass, family_of
 from tlaverify.solvers.schedule.result import Attempt, Parts
@@ -124,6 +125,8 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
     def handle(message: object, progress: Progress) -> object:
         if isinstance(message, ContextRequest):
             return contexts.answer(message, progress)
+        if isinstance(message, WorkerCall):
+            return message.answer(progress)
         task = cast(Task, message)
         chosen = tools if task.plan is None else tools.under(task.plan)
         return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()

@@ -12,8 +12,8 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
-from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.step import StatePair
+from tlaverify.encodings.finite.state_pair import StatePair
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.models.evaluate.show import explicit
@@ -24,12 +24,12 @@ from tlaverify.models.states.symmetry import representatives, symmetric_values
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.actions import ActionGrounder, GroundAction
 from tlaverify.search.infer.cti.refusal import TOO_LARGE
-from tlaverify.search.infer.cti.sat import SatSolver
 from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, list_parts_of_step
 from tlaverify.search.infer.problem.dependencies import get_dependencies
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample, list_ones
 from tlaverify.solvers.minimal import minimal
+from tlaverify.solvers.sat import SatSolver
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
 """The shares of the circuit's inputs that are true in random states.
@@ -99,7 +99,11 @@ class CtiOracle:
         )
         stated = conjunction((problem.searched, *problem.steps, *problem.related))
         classes = symmetric_values(sample.instance, stated)
-        self._cases: Final = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
+        self._grounder: Final = ActionGrounder(self._step)
+        self._cases: Final = {
+            a.closed: self._grounder.execute(representatives(sample.instance, a, classes))
+            for a in system.actions
+        }
         actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
         actions[None] = self._step.circuit.or_(actions.values())
         true = [-self._step.formula(fact).fails for fact in problem.typing.frozen]
@@ -139,8 +143,7 @@ class CtiOracle:
         self.work = 0  # the number of gates in the circuit, added for each query
 
     def _ground_actions(self, types: Mapping[Symbol, Term]) -> dict[Term, GroundAction]:
-        grounder = ActionGrounder(self._step, types)
-        return {a: grounder.disjoin(grounder.ground(*case) for case in own) for a, own in self._cases.items()}
+        return {action: self._grounder.tie(step, types) for action, step in self._cases.items()}
 
     def _ground_escapes(self) -> dict[Term, GroundAction]:
         if not self._escapes:

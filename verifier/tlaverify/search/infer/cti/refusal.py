@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.step import StatePair
+from tlaverify.encodings.finite.state_pair import StatePair
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol

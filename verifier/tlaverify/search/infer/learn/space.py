@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final
 
-from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.models.states.explore import State
 from tlaverify.search.infer.cti.oracle import CtiOracle
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, build_refusal

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
+from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
 from tlaverify.kernel.meter import Operation, charge
 
 _MAX_CONFLICTS: Final = 5_000
@@ -19,13 +19,18 @@ _MAX_CALLS: Final = 6
 
 
 class SatSolver:
-    """Searches for models of a circuit in which the literals ``asserted`` are true."""
+    """Searches for models of a circuit in which the literals ``asserted`` are true.
 
-    def __init__(self, circuit: Circuit, asserted: Iterable[Lit]) -> None:
-        from pysat.solvers import Glucose4  # imported late: many proofs need no SAT solver
+    conflicts  the budget for hard queries, which CaDiCaL gets.  It cannot be interrupted, so it must run in a
+               worker process.  By default, Glucose answers many easy queries.
+    """
+
+    def __init__(self, circuit: Circuit, asserted: Iterable[Lit], conflicts: int | None = None) -> None:
+        from pysat.solvers import Cadical195, Glucose4  # imported late: many proofs need no SAT solver
 
         self._circuit: Final = circuit
-        self._solver: Final = Glucose4([[TRUE]])
+        self._solver: Final = Glucose4([[TRUE]]) if conflicts is None else Cadical195([[TRUE]])
+        self._conflicts: Final = conflicts
         self._defined: Final = {TRUE}
         self._propagations = 0
         for literal in asserted:
@@ -33,8 +38,11 @@ class SatSolver:
 
     def require(self, *clause: Lit) -> None:
         """Require one of these literals to be true in all further models."""
-        add, todo = self._solver.add_clause, list(map(abs, clause))
-        add(clause)
+        self._solver.add_clause(clause)
+        self._define(clause)
+
+    def _define(self, lits: Iterable[Lit]) -> None:
+        add, todo = self._solver.add_clause, list(map(abs, lits))
         while todo:  # the Tseitin encoding of the gates that are new
             node = todo.pop()
             if node not in self._defined and (parts := self._circuit.parts(node)) is not None:
@@ -45,11 +53,16 @@ class SatSolver:
                 todo.extend(map(abs, parts))
 
     def is_satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool | None:
-        """Whether the circuit has a model in which the assumed inputs are true; None if the budget ran out.
+        """Whether the circuit has a model in which the assumed literals are true; None if it gave up.
 
         sparse  prefer models with few true inputs, which are states with small sets and numbers.
         """
         assumed = list(assumed)
+        self._define(assumed)
+        if self._conflicts is not None:
+            self._solver.conf_budget(self._conflicts)
+            answer = self._solver.solve_limited(assumed)
+            return None if answer is None else bool(answer)
         if sparse:
             self._solver.set_phases([-i for i in self._circuit.inputs])
         for _ in range(_MAX_CALLS):
@@ -67,6 +80,9 @@ class SatSolver:
         """The true inputs of the model that was found last."""
         model = self._solver.get_model()
         return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
+
+    def read_assignment(self) -> Assignment:
+        return Assignment(self._circuit, self.read_last_model())
 
     def read_core(self) -> frozenset[Lit]:
         """The unsat core of the last query, which must have been unsatisfiable."""

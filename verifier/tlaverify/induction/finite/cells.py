@@ -1,0 +1,241 @@
+"""Decide, for fixed constants, whether Init implies a conjunct or an action preserves it.
+
+The exact circuit comes first.  If it is unsatisfiable and nothing was cut, the cell holds.  If its model
+rests on a guess, such as an undefined value, a second circuit looks only for the counterexamples that need
+none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from enum import Enum
+from functools import cache, partial
+from typing import Final, NamedTuple
+
+from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
+from tlaverify.encodings.finite.environment import SymbolicFrame
+from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
+from tlaverify.encodings.finite.symbolic import ALWAYS, Ternary, or_undefined
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
+from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
+from tlaverify.induction.finite.states import make_state
+from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.values import Undefined, Value
+
+_LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
+"""If the first circuit is too large, the second has only a few elements in each set of messages."""
+
+
+class FiniteResult(Enum):
+    HOLDS = "holds"
+    BOUNDED = "bounded"
+    COUNTEREXAMPLE = "counterexample"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True, slots=True)
+class ConfirmedStep:
+    """A counterexample that the evaluator has replayed.  For Init, ``after`` is empty."""
+
+    before: State
+    after: State
+    witnesses: tuple[Value, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class FiniteAnswer:
+    """The answer for one cell.
+
+    bounds      in words, what was left out.  Only a BOUNDED result has some.
+    premises    the conjuncts in the unsat core.
+    reason      why the result is UNKNOWN, or what has no value in a state outside the bounds.
+    is_enabled  False if the column is Init, and no state satisfies it.
+    """
+
+    result: FiniteResult
+    bounds: tuple[str, ...] = ()
+    premises: tuple[str, ...] = ()
+    step: ConfirmedStep | None = None
+    reason: str = ""
+    is_enabled: bool = True
+
+
+class ColumnTask(NamedTuple):
+    """The conjuncts to decide for an action, or for the initial predicate if ``number`` is 0."""
+
+    number: int
+    formula: Term
+    conjuncts: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class CellsTask:
+    """Some columns of a table.  They share the circuit of the invariant.
+
+    start  the user's predicate for the states before a step, if it bounds them with Gen.
+    """
+
+    system: FixedSystem
+    invariant: Mapping[str, Term]
+    columns: tuple[ColumnTask, ...]
+    start: Term | None = None
+
+
+def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
+    """Yield the conjunct, the column and the answer of each cell.  They depend only on the task."""
+    encode = cache(partial(_Encoding, task))
+    for column in task.columns:
+        for name in column.conjuncts:
+            yield name, column.number, _decide_cell(encode, column, name)
+
+
+def _decide_cell(
+    encode: Callable[[Precision, Limits, bool], _Encoding], column: ColumnTask, name: str
+) -> FiniteAnswer:
+    reasons = []
+    for limits in _LIMITS:
+        doubt = ""
+        for precision in (Precision.EXACT, Precision.INTEGERS):
+            encoding = encode(precision, limits, column.number == 0)
+            answer = encoding.decide(column, name)
+            if answer is not None and answer.result is not FiniteResult.UNKNOWN:
+                return replace(answer, reason=doubt)
+            if answer is None:
+                doubt = doubt or encoding.doubt
+            elif not encoding.overflow:
+                return answer
+            else:
+                reasons.append(answer.reason)
+                if not encoding.grounder.choices:  # else free choices may be what is too large
+                    break
+        if not reasons:
+            reasons.append(f"the evaluator cannot confirm the solver's counterexample: {doubt}")
+            break
+    return FiniteAnswer(FiniteResult.UNKNOWN, reason=reasons[0])
+
+
+class _Encoding:
+    """One circuit.  A formula that is too large is not tried again.
+
+    overflow  what was too large for the last cell; else empty.
+    doubt     why the evaluator has rejected the last model.
+    """
+
+    def __init__(self, task: CellsTask, precision: Precision, limits: Limits, is_initial: bool) -> None:
+        self._task, self._system, self._is_initial = task, task.system, is_initial
+        self.grounder: Final = task.system.make_grounder(precision, limits)
+        self.grounder.work.apart = precision is not Precision.EXACT
+        self._before: SymbolicStep | None = None
+        self._premises: dict[str, Lit] = {}
+        self._untyped: list[str] = []
+        self._sizes: list[Lit] = []
+        self._column: tuple[int, SymbolicStep, ModelSearch, bool] | None = None
+        self._too_large: dict[int | None, str] = {}
+        self._grounding: Term = conjunction([*task.invariant.values()])
+        self.overflow = self.doubt = ""
+
+    def decide(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
+        """None if the circuit has a model that the evaluator does not confirm."""
+        self.overflow = self._too_large.get(None) or self._too_large.get(column.number, "")
+        if not self.overflow:
+            try:
+                return self._solve(column, name)
+            except TOO_LARGE as error:
+                self.overflow = describe_overflow(error, self._grounding, self.grounder)
+                if self._before is None:
+                    self._too_large[None] = self.overflow
+                elif self._column is None or self._column[0] != column.number:
+                    self._too_large[column.number] = self.overflow
+        return FiniteAnswer(FiniteResult.UNKNOWN, reason=self.overflow)
+
+    def _ground(self, formula: Term, state: SymbolicState) -> Ternary:
+        self._grounding = formula
+        return self.grounder.formula(formula, {}, SymbolicFrame(state, None))
+
+    def _assume_invariant(self) -> SymbolicStep:
+        task, variables = self._task, self._system.variables
+        if self._is_initial:
+            return SymbolicStep(ALWAYS, {})
+        if task.start is None:
+            guard, typed = make_state(self._system, self.grounder, [*task.invariant.values()])
+        else:
+            guard, typed = StepBuilder(self.grounder, variables, None).build(task.start)
+        self._sizes = list(self.grounder.memberships)
+        self._untyped = [variable.name for variable in variables if variable not in typed]
+        state = {variable: or_undefined(typed.get(variable)) for variable in variables}
+        self._premises = {
+            name: self._ground(formula, state).holds for name, formula in task.invariant.items()
+        }
+        return SymbolicStep(guard, state)
+
+    def _take_step(self, column: ColumnTask) -> tuple[SymbolicStep, ModelSearch, bool]:
+        """The step, a solver that asserts it, and whether it may be enabled."""
+        if self._before is None:
+            self._before = self._assume_invariant()
+        if self._column is None or self._column[0] != column.number:
+            self._grounding = column.formula
+            before = None if self._is_initial else self._before.state
+            step = StepBuilder(self.grounder, self._system.variables, before).build(column.formula)
+            search = ModelSearch(self.grounder, self._system.budget)
+            for guard in (self._before.guard, step.guard):
+                search.solver.require(-guard.fails if self.grounder.is_exact else guard.holds)
+            is_enabled = not self._is_initial or search.solver.is_satisfiable() is not False
+            self._column = column.number, step, search, is_enabled
+        return self._column[1:]
+
+    def _solve(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
+        grounder = self.grounder
+        step, search, is_enabled = self._take_step(column)
+        if self._untyped and not grounder.is_exact:
+            return FiniteAnswer(
+                FiniteResult.UNKNOWN, reason=f"the invariant gives no type to {', '.join(self._untyped)}"
+            )
+        goal = self._ground(self._task.invariant[name], step.state)
+        bounds = (
+            [] if grounder.is_exact else ["every expression has a value, which is TLC's for CHOOSE and CASE"]
+        )
+        premises = [name]
+        if goal.holds not in (TRUE, self._premises.get(name)):
+            assumed = [goal.fails, *self._premises.values()]
+            confirm = partial(self._replay, column, name)
+            found = search.find(assumed, confirm, self._sizes)
+            if found is NoModel.SPURIOUS and not grounder.is_exact and grounder.circuit.integer_inputs:
+                low, high = min(grounder.integers), max(grounder.integers) - 1
+                bounds.append(f"numbers in {low}..{high}")
+                found = search.find([*assumed, search.limit_integers(low, high)], confirm, self._sizes)
+            if isinstance(found, ConfirmedStep):
+                return FiniteAnswer(FiniteResult.COUNTEREXAMPLE, step=found)
+            if found is NoModel.GAVE_UP:
+                return FiniteAnswer(FiniteResult.UNKNOWN, reason="the solver's budget ran out")
+            if found is NoModel.SPURIOUS:
+                return None
+            core = search.solver.read_core()
+            premises = [other for other, lit in self._premises.items() if lit in core]
+        if not grounder.is_exact and grounder.circuit.integer_inputs:
+            bounds.append(f"numbers that index a set or a function are at most {max(grounder.integers)}")
+        bounds += grounder.cuts
+        result = FiniteResult.BOUNDED if bounds else FiniteResult.HOLDS
+        return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled)
+
+    def _replay(self, column: ColumnTask, name: str, model: Assignment) -> ConfirmedStep | None:
+        step, search, _ = self._take_step(column)
+        assert self._before is not None
+        before, after = decode_state(self._before.state, model), decode_state(step.state, model)
+        found = ConfirmedStep(after, {}, ()) if self._is_initial else ConfirmedStep(before, after, ())
+        found = replace(found, witnesses=search.read_witnesses(model))
+        self.doubt = find_flaw(self._task, column, name, found)
+        return None if self.doubt else found
+
+
+def find_flaw(task: CellsTask, column: ColumnTask, name: str, step: ConfirmedStep) -> str:
+    """Why the evaluator does not take the step for a counterexample to this cell; empty if it does."""
+    meaning = task.system.interpret(step.before, step.after, step.witnesses)
+    goal = task.invariant[name] if column.number == 0 else builtin("'", task.invariant[name])
+    assumed = [] if column.number == 0 else task.invariant.values()
+    for formula in (column.formula, builtin("~", goal), *assumed):
+        if (value := truth(formula, meaning)) is not True:
+            return value.reason if isinstance(value, Undefined) else "it needs another choice or witness"
+    return ""

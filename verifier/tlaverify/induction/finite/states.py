@@ -1,0 +1,133 @@
+r"""Make an unknown state that can be every state of an invariant.
+
+A conjunct ``v \in T`` gives v an unknown element of T.  Others, such as ``\E A : v = F(A)``, are executed
+like an initial predicate.  A variable that no conjunct assigns stays undefined.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import cache, partial
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import Lit
+from tlaverify.encodings.finite.elements import pick_element
+from tlaverify.encodings.finite.environment import SymbolicFrame, Unassigned
+from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
+from tlaverify.encodings.finite.numbers import compare_numbers
+from tlaverify.encodings.finite.spaces import estimate_size
+from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
+from tlaverify.encodings.finite.symbolic import ALWAYS, OpaqueSequence, Symbolic, SymbolicInt, TooLarge
+from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.solvers.circuits import CircuitSolver
+
+_MAX_LENGTH: Final = 16
+"""A larger bound on a length is not used: the circuit of a sequence operator is quadratic in it."""
+
+_Lengths = Callable[[Symbol], int | OpaqueSequence | None]
+
+
+def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]) -> SymbolicStep:
+    """The state lacks the variables without a type.  Its user must assert the formulas, besides its guard."""
+    parts = [
+        unfold_head(part, system.definitions)
+        for f in formulas
+        for part in all_conjuncts(f, system.definitions)
+    ]
+    lengths = cache(partial(_bound_lengths, system, parts))
+    return _assign_variables(system, grounder, parts, lambda variable: lengths().get(variable))
+
+
+def _assign_variables(
+    system: FixedSystem, grounder: Grounder, parts: Sequence[Term], lengths: _Lengths
+) -> SymbolicStep:
+    builder = StepBuilder(grounder, system.variables, None)
+    guard, state = ALWAYS, SymbolicState()
+    while len(state) < len(system.variables):
+        if typed := _find_smallest_type(system, grounder, parts, state):
+            variable, members, part = typed
+            grounder.bound_length = partial(lengths, variable)
+            try:
+                state = {**state, variable: pick_element(grounder, members)}
+            except TooLarge as error:
+                error.term = error.term or part
+                raise
+            finally:
+                grounder.bound_length = None
+        elif step := _execute_first(builder, parts, state):
+            guard, state = grounder.combine.all_of((guard, step.guard)), step.state
+        else:
+            break
+    return SymbolicStep(guard, state)
+
+
+def _find_smallest_type(
+    system: FixedSystem, grounder: Grounder, parts: Sequence[Term], state: SymbolicState
+) -> tuple[Symbol, Symbolic, Term] | None:
+    """A variable without a value, a set that contains it, and the conjunct that says so."""
+    open_: dict[Term, Symbol] = {
+        ref(variable): variable for variable in system.variables if variable not in state
+    }
+    found = []
+    for part in parts:
+        if is_builtin_of(part, ("\\in", "\\subseteq")) and part.args[0] in open_:
+            type_ = part.args[1] if is_builtin(part, "\\in") else builtin("SUBSET", part.args[1])
+            with suppress(Unassigned):
+                members = grounder.value(type_, {}, SymbolicFrame(state, None, is_open=True))
+                found += [] if members is None else [(open_[part.args[0]], members, part)]
+    return min(found, key=lambda typed: estimate_size(grounder, typed[1]), default=None)
+
+
+def _execute_first(builder: StepBuilder, parts: Sequence[Term], state: SymbolicState) -> SymbolicStep | None:
+    """Execute a conjunct that assigns the same further variables in all its cases."""
+    for part in parts:
+        is_existential = isinstance(part, Bind) and part.binder is Binder.EXISTS
+        if is_existential or is_builtin_of(part, ("=", "\\/", "IF")):
+            with suppress(Unassigned):
+                steps = builder.assign(part, state)
+                if len(steps) == 1 and len(steps[0].state) > len(state):
+                    return steps[0]
+    return None
+
+
+def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Symbol, int]:
+    """Prove from conjuncts such as ``Len(q) <= N`` how long the sequences in each variable can be.
+
+    In this state, a sequence has only a length.  All else that is said about it may be true.
+    """
+    about_lengths = [p for p in parts if any(s.name == "Len" for s in symbols_in(p, system.definitions))]
+    if not about_lengths:
+        return {}
+    grounder = system.make_grounder(Precision.EXACT, Limits())
+    lengths: dict[Symbol, list[SymbolicInt]] = {}
+
+    def make_opaque(variable: Symbol) -> OpaqueSequence:
+        lengths.setdefault(variable, []).append(SymbolicInt(grounder.circuit.new_integer()))
+        return OpaqueSequence(lengths[variable][-1])
+
+    def is_at_most(low: int | SymbolicInt, high: int | SymbolicInt) -> Lit:
+        return compare_numbers(grounder.combine, "<=", low, high)
+
+    frame = SymbolicFrame(_assign_variables(system, grounder, parts, make_opaque).state, None)
+    solver = CircuitSolver(grounder.circuit, system.budget)
+    solver.require(*(is_at_most(0, length) for own in lengths.values() for length in own))
+    for part in parts:
+        if part in about_lengths or not isinstance(part, Bind):  # quantifiers cost most, and seldom help
+            with suppress(TooLarge):
+                solver.require(grounder.formula(part, {}, frame).holds)
+    if grounder.cuts:
+        return {}
+    bounds = {}
+    for variable, own in lengths.items():
+        for bound in range(_MAX_LENGTH, -1, -1):
+            if (
+                solver.is_satisfiable([-grounder.circuit.and_([is_at_most(n, bound) for n in own])])
+                is not False
+            ):
+                break
+            bounds[variable] = bound
+    return bounds

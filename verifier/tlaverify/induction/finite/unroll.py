@@ -1,0 +1,200 @@
+"""Bounded model checking: apply the symbolic step again and again, and look for a violation after each.
+
+Source: A. Biere, A. Cimatti, E. Clarke and Y. Zhu, "Symbolic model checking without BDDs", TACAS 1999.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import pairwise
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
+from tlaverify.encodings.finite.environment import SymbolicFrame
+from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.encodings.finite.step import StepBuilder, SymbolicState
+from tlaverify.encodings.finite.symbolic import (
+    Cases,
+    Choice,
+    Elements,
+    ListedSet,
+    Symbolic,
+    SymbolicFunction,
+    Ternary,
+    split,
+)
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
+from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
+from tlaverify.kernel.term import Term, builtin
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.values import Value
+
+
+@dataclass(frozen=True, slots=True)
+class UnrollTask:
+    """A search for violations within ``depth`` steps.  Values mean what they mean to TLC.
+
+    invariants   state predicates, by name.  ``steps`` are actions that each step must satisfy.
+    constraints  a state that violates one is checked, but has no successors; ``action_constraints`` likewise.
+    """
+
+    system: FixedSystem
+    init: Term
+    next: Term
+    invariants: Mapping[str, Term]
+    depth: int
+    steps: Mapping[str, Term] = field(default_factory=dict)
+    constraints: tuple[Term, ...] = ()
+    action_constraints: tuple[Term, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class DepthChecked:
+    """The checks without a violation so far have none within so many steps, and within the ``bounds``."""
+
+    depth: int
+    bounds: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ShortestViolation:
+    """A behaviour that the evaluator has replayed, with the ``witnesses`` for its large quantifiers."""
+
+    name: str
+    states: tuple[State, ...]
+    witnesses: tuple[Value, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class UnrollStopped:
+    """The search cannot go on.  If a value may be undefined, ``states`` lead to where it is needed."""
+
+    reason: str
+    states: tuple[State, ...] = ()
+
+
+UnrollEvent = DepthChecked | ShortestViolation | UnrollStopped
+NO_INITIAL_STATE: Final = "no state satisfies the initial predicate"
+
+
+def unroll(task: UnrollTask) -> Iterator[UnrollEvent]:
+    """Yield what each depth shows.  It ends early when all checks are violated, or with UnrollStopped."""
+    unrolling = _Unrolling(task)
+    try:
+        yield from unrolling.run()
+    except _Stop as stop:
+        yield UnrollStopped(*stop.args)
+    except TOO_LARGE as error:
+        yield UnrollStopped(describe_overflow(error, unrolling.grounding, unrolling.grounder))
+
+
+class _Stop(Exception):
+    """Has the fields of UnrollStopped."""
+
+
+class _Unrolling:
+    def __init__(self, task: UnrollTask) -> None:
+        self._task: Final = task
+        self.grounder: Final = task.system.make_grounder(Precision.INTEGERS, Limits(length=3))
+        self.grounding = task.init
+        self._search: Final = ModelSearch(self.grounder, task.system.budget)
+        self._states: Final[list[SymbolicState]] = []
+
+    def run(self) -> Iterator[UnrollEvent]:
+        task, solver = self._task, self._search.solver
+        open_ = {**task.invariants, **task.steps}
+        for depth in range(task.depth + 1):
+            self._add_step(task.next if depth else task.init)
+            if not depth and solver.is_satisfiable() is False:
+                raise _Stop(NO_INITIAL_STATE)
+            for name in [name for name in open_ if depth or name not in task.steps]:
+                if violation := self._check(name, open_[name]):
+                    del open_[name]
+                    yield violation
+            if not open_:
+                return
+            yield DepthChecked(depth, tuple(self.grounder.cuts))
+            for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
+                solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
+
+    def _add_step(self, formula: Term) -> None:
+        self.grounding, circuit = formula, self.grounder.circuit
+        before = self._states[-1] if self._states else None
+        guard, state = StepBuilder(self.grounder, self._task.system.variables, before).build(formula)
+        is_clear = circuit.and_([guard.holds, *(_is_defined(circuit, value) for value in state.values())])
+        self._require_value(circuit.or_((guard.fails, is_clear)))
+        self._search.solver.require(guard.holds)
+        self._states.append({variable: _assume_defined(circuit, value) for variable, value in state.items()})
+
+    def _ground(self, formula: Term, is_action: bool) -> Ternary:
+        self.grounding, frame = formula, SymbolicFrame(self._states[-1], None)
+        found = self.grounder.formula(
+            formula, {}, SymbolicFrame(self._states[-2], frame) if is_action else frame
+        )
+        self._require_value(self.grounder.circuit.or_(found))
+        return found
+
+    def _require_value(self, is_defined: Lit) -> None:
+        """Raise _Stop unless the literal is true in all behaviours so far."""
+        solver = self._search.solver
+        if is_defined != TRUE and (answer := solver.is_satisfiable([-is_defined])) is not False:
+            if answer is None:
+                raise _Stop("the solver's budget ran out")
+            model = solver.read_assignment()
+            raise _Stop(
+                "an expression may have no value", tuple(decode_state(s, model) for s in self._states)
+            )
+
+    def _check(self, name: str, formula: Term) -> ShortestViolation | None:
+        holds, fails = self._ground(formula, name in self._task.steps)
+        found = self._search.find([fails], partial(self._replay, name, formula))
+        if found is NoModel.UNSATISFIABLE:
+            self._search.solver.require(holds)  # it helps at the next depths
+            return None
+        if isinstance(found, NoModel):
+            gave_up = found is NoModel.GAVE_UP
+            raise _Stop(
+                "the solver's budget ran out"
+                if gave_up
+                else f"the evaluator cannot confirm a violation of {name}"
+            )
+        return found
+
+    def _replay(self, name: str, formula: Term, model: Assignment) -> ShortestViolation | None:
+        task, witnesses = self._task, self._search.read_witnesses(model)
+        states = tuple(decode_state(state, model) for state in self._states)
+        claims = [(task.init, states[0], states[0]), *((task.next, *pair) for pair in pairwise(states))]
+        claims.append((builtin("~", formula), states[-2 if name in task.steps else -1], states[-1]))
+        if all(truth(claim, task.system.interpret(s, t, witnesses)) is True for claim, s, t in claims):
+            return ShortestViolation(name, states, witnesses)
+        return None
+
+
+def _is_defined(circuit: Circuit, value: Symbolic) -> Lit:
+    """That the value and all its parts are defined."""
+    parts: Elements = []
+    whole = TRUE
+    if isinstance(value, Choice | Cases):
+        whole = circuit.any_case([guard for guard, _ in split(value)])
+        parts = [(case, guard) for guard, case in split(value)]
+    elif isinstance(value, SymbolicFunction):
+        parts = [(value.items[key], guard) for key, guard in value.domain().items()]
+    elif isinstance(value, ListedSet):
+        parts = value.items
+    return circuit.and_(
+        [whole, *(circuit.or_((-guard, _is_defined(circuit, part))) for part, guard in parts)]
+    )
+
+
+def _assume_defined(circuit: Circuit, value: Symbolic) -> Symbolic:
+    """Tell the circuit what the solver has shown, or each step would carry the doubts of all earlier ones."""
+    if isinstance(value, Cases) and len(value.items) == 1:
+        return _assume_defined(circuit, value.items[0][1])
+    if isinstance(value, Choice | Cases) and value.items:
+        circuit.note_cover(guard for guard, _ in split(value))
+    if isinstance(value, SymbolicFunction) and not value.guards:
+        items = {key: _assume_defined(circuit, item) for key, item in value.items.items()}
+        return value if items == value.items else replace(value, items=items)
+    return value
