@@ -173,8 +173,8 @@ class RandomSpecification:
         ]
         body += [f"{row} == {self.draw_condition(3)} \\/ {self.draw_condition(2)}" for row in ROWS[1:]]
         body += [
-            f"{name} == {self.random.choice(('TRUE', self.draw_condition(2)))} /\\ {self.draw_action(self.variables)}"
-            for name in ("Go", "Run")
+            f"{name} == {guard} /\\ {self.draw_action(self.variables)}"
+            for name, guard in (("Go", "TRUE"), ("Run", self.draw_condition(2)))
         ]
         body += ["Init == Listed /\\ P /\\ Q", "Next == Go \\/ Run", "Safe == Types /\\ P"]
         for call, (plain, completed) in OPEN.items():

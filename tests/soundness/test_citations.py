@@ -60,6 +60,31 @@ def test_project(
         assert words in "".join(capsys.readouterr())
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("folder", "command", "code"),
+    [
+        ("prove-learned", "prove lib/Ring.tla Z.tla", 11),
+        ("prove-step-vacuous", "prove S!T!<1>2", 10),
+        ("own-hidden", "check A.tla", 10),
+        *(("start", f"inductive {module}.tla", 10) for module in "ACD"),
+        ("bound-by-constant", "inductive B.tla", 10),
+        ("equal-sets-by-type", "inductive A.tla", 10),
+        ("leader-bound", "inductive A.tla", 10),
+        ("leader-variable", "inductive A.tla", 10),
+        ("guard-as-domain", "inductive A.tla", 10),
+        ("guard-on-state", "inductive A.tla", 10),
+        ("role-other-label", "inductive A.tla", 10),
+        ("set", "check A.cfg --set Level=Two", 2),
+        ("guess", "check B.tla", 11),
+        ("pcal", "check B.tla", 4),
+    ],
+)
+def test_variant(folder: str, command: str, code: int) -> None:
+    shutil.copytree(DATA / "variants" / folder, ".", dirs_exist_ok=True)
+    assert verify(f"{command} --budget 0.1") == code
+
+
 def test_the_gate_passes_no_contradiction() -> None:
     copy("04")
     verify("ledger update")

@@ -23,6 +23,7 @@ from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.run import Observer, run_project, usage_problems
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import word
@@ -120,6 +121,10 @@ def check(
     Configurations are always read from their files.  Raises UsageProblem if the options are invalid, and
     DiagnosticError if the project's settings are.
     """
+    if confirm and only == "models":
+        raise UsageProblem("confirm applies to proofs, and only models are checked")
+    if max_states is not None and max_states < 1:
+        raise UsageProblem("max_states must be at least 1")
     job = job or Job()
     options = replace(job.options, refuter=REFUTER, parts=True)
     selection = select_module(module, selector, job, only=only, skip_models=skip_models)

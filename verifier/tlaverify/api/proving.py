@@ -356,7 +356,7 @@ class ProofRequest:
                 return FoundProof(theorem, step, attempt, False, diagnostics=absurd)
             if not more:
                 if step == theorem.id:
-                    self.standing.learn(self.module, theorem.id, next(iter(unproved.values()), ""))
+                    self.standing.learn(self.module, theorem.id, made, next(iter(unproved.values()), ""))
                 states = tuple((fact.name, state) for fact, state in unproved.items())
                 found_now = FoundProof(theorem, step, attempt, True, states, diagnostics=diagnostics)
                 more = {fact.place for fact in unproved if fact.place is not None}

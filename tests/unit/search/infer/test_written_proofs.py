@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.search.infer.cti import sat
+from tlaverify.solvers import sat
 
 pytestmark = pytest.mark.slow
 

@@ -64,7 +64,7 @@ def repair_exit(result: ModuleRepair) -> Exit:
     if result.violations or is_vacuous or (result.run is not None and result.run.contradictory):
         return Exit.FAILED
     done = result.proved and not result.unfinished
-    if result.unreadable:
+    if result.unreadable or any(error.code == "module-name" for error in result.errors):
         return Exit.UNREADABLE
     return Exit.PROVED if done else Exit.INCOMPLETE
 

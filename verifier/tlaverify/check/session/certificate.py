@@ -110,7 +110,7 @@ def certify_module(
     )
     standing = Standing(Project((selected,)), prover.options, prover.pool)
     for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
-        standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
+        standing.learn(selected, theorem.id, theorem.obligations, "" if theorem.obligations else "omitted")
     return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected=selected)
 
 

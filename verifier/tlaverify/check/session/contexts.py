@@ -154,14 +154,17 @@ def consistency_of_proof(
 
     obligations  the proof's obligations; ``results`` are their results.
 
-    The proofs of the cited theorems are not read, so they count as using all assumptions in scope.
+    The theorem's other steps and the cited proofs are not read, so they count as using all assumptions in
+    scope.
     """
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
     from tlaverify.language.semantics.program import with_assumptions
+    from tlaverify.language.syntax.ast import Steps
 
     in_scope = next(facts for unit, facts in with_assumptions(info) if unit is theorem)
     cites_theorem = any(cited.kind == "theorem" for o in obligations for cited in o.rests_on)
-    inherited = [fact for fact in in_scope if cites_theorem and not fact.library]
+    has_other_steps = isinstance(theorem.node.proof, Steps)
+    inherited = [fact for fact in in_scope if (cites_theorem or has_other_steps) and not fact.library]
     context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, inherited)
     if context is None:
         return Consistency(), None

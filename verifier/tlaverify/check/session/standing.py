@@ -49,8 +49,12 @@ class Standing:
         states |= {c: MISREAD for c in cited if self._citations.is_misread(c, module.meanings)}
         return {c: state for c, state in states.items() if state}
 
-    def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
+    def learn(
+        self, module: SelectedModule, theorem: str, obligations: Sequence[Obligation], state: str
+    ) -> None:
         """Record a new proof. ``state`` is that of an unproved dependency, or "" if there is none."""
+        (outline,) = (outline for outline in module.outlines if outline.id == theorem)
+        self._citations.add(outline, obligations, module.meanings)
         self._states[str(module.path), theorem] = state
 
     def _state_of(self, stated: Stated | None) -> str:

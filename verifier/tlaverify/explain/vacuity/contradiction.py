@@ -21,6 +21,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.binders import map_body
+from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
@@ -73,15 +74,24 @@ def context_of_theorem(
     inherited = [stated(theorem.before, fact, fact.statement) for fact in assumed]
     facts = dict.fromkeys(h for o in usable for h in o.hypotheses if h.statement in own or _is_of_module(h))
     indirect = [fact.hypothesis for fact in inherited if fact.hypothesis not in facts]
-    facts |= dict.fromkeys(indirect)
-    if not restricts and not any(h.assumed and _is_of_module(h) for h in facts):
+    is_direct = restricts or any(h.assumed and _is_of_module(h) for h in facts)
+    if not is_direct and not indirect:
         return None
+    facts |= dict.fromkeys(indirect)
     visible = frozenset[Symbol]().union(*(o.visible for o in usable))
-    # The proof of a lemma may have expanded these definitions.
-    visible |= {s for s in _list_definitions(indirect, usable[0]) if s.scope not in library_modules()}
+    # The proof of a lemma may have expanded the definitions in the assumptions about the module's constants.
+    about_module = [h for h in facts if h.assumed and _is_about_constants(h, usable[0])]
+    if any(h.statement in own for h in about_module):
+        visible |= {s for s in _list_definitions(about_module, usable[0]) if s.scope not in library_modules()}
     declared = tuple(dict.fromkeys(s for o in usable for s in o.declared))
     rests = [*(r for o in usable for r in o.rests_on), *(r for fact in inherited for r in fact.rests)]
     whole = replace(usable[0], declared=declared, visible=visible, rests_on=tuple(dict.fromkeys(rests)))
+    if not is_direct:
+        # Only lemmas about constants can help here.  Without the other facts, many theorems share one search.
+        library = {cited.place for cited in rests if cited.kind == "trusted-library"}
+        kept = [h for h in facts if _is_about_constants(h, whole) and h.place not in library]
+        alone = replace(whole, declared=theorem.before.declared)
+        return context_of_assumptions(alone, kept, name, visible)
     # Earlier theorems ``Spec => P`` take most of the time.  They can only matter if something implies Spec.
     others = [h for h in facts if h.assumed or h.statement in own or not _is_about_specification(h, whole)]
     needs_all = len(others) == len(facts) or any(_is_temporal(h.statement, whole) for h in others)
@@ -91,6 +101,13 @@ def context_of_theorem(
 def _is_of_module(fact: Hypothesis) -> bool:
     """Whether the fact is a theorem or an assumption of a module.  Those without a name have an id."""
     return bool(fact.name) and not fact.name.startswith("<")
+
+
+def _is_about_constants(fact: Hypothesis, around: Obligation) -> bool:
+    """Whether the fact is a constant formula without the NEW symbols of the theorem."""
+    if not isinstance(fact.statement, Term) or free_locals(fact.statement):
+        return False
+    return level_of(fact.statement, around.definitions) is Level.CONSTANT
 
 
 def _list_definitions(facts: Sequence[Hypothesis], around: Obligation) -> frozenset[Symbol]:
@@ -129,13 +146,19 @@ def assumptions_of(context: Obligation) -> Obligation | None:
     return context_of_assumptions(context, facts, f"{module}!{title}")
 
 
-def context_of_assumptions(around: Obligation, facts: Sequence[Hypothesis], name: str) -> Obligation | None:
-    """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``."""
+def context_of_assumptions(
+    around: Obligation, facts: Sequence[Hypothesis], name: str, visible: frozenset[Symbol] | None = None
+) -> Obligation | None:
+    """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``.
+
+    visible  the definitions that may be expanded; None for all.
+    """
     if not facts:
         return None
+    used = _list_definitions(facts, around)
     alone = replace(
         around,
-        visible=_list_definitions(facts, around),
+        visible=used if visible is None else used & visible,
         hidden=(),
         around=(),
         backends=frozenset(),

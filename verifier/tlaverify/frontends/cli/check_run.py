@@ -63,6 +63,11 @@ def run_checks(
         skip_models=settings.skip_models,
         given=run_flags.record(),
     )
+    outputs = [
+        file.resolve() for file in (run_flags.itf, run_flags.graph, *(run_flags.reports or ())) if file
+    ]
+    if len(set(outputs)) < len(outputs):
+        raise UsageProblem("two of --itf, --graph and --report name the same file")
     if (run_flags.itf or run_flags.graph) and (count := len(selection.models)) != 1:
         raise UsageProblem(f"--itf and --graph need one model, not {count}", "name its .cfg file")
     if caches is not None:

@@ -7,12 +7,13 @@ With ``Leader \notin Faulty``, a proof says nothing about the first branch, alth
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Set
+from collections.abc import Iterator, Mapping, Set
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
 from tlaverify.induction.premises.model_assumptions import holds_in_model
+from tlaverify.induction.problem.types import build_typing
 from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, replace_terms, subterms
@@ -29,11 +30,13 @@ from tlaverify.kernel.term import (
     conjunction,
     disjunction,
     is_builtin,
+    is_builtin_of,
     negation,
     ref,
 )
 from tlaverify.language.semantics.unfold import without_let
 from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.systems.unfold import unfold_head
 
 _Context = tuple[Bound | Term, ...]
 """The bound variables and the constant conditions around a term, the outermost first."""
@@ -54,6 +57,7 @@ def list_constant_guards(
 ) -> list[ConstantGuard]:
     """The conditions about these constants that are always true in the model, or always false."""
     finder = _GuardFinder(system, constants)
+    finder.types = build_typing(system, checks).types
     for number, formula in enumerate((system.init, system.next)):
         finder.visit(formula, (number,), (), is_guard=False)
     finder.only_branches = True  # a conjunct of an invariant is meant to be always true
@@ -90,6 +94,7 @@ class _GuardFinder:
         self.uses: Final[dict[_Position, list[tuple[Term, _Context]]]] = {}
         self.varying: Final[set[_Position]] = set()
         self.only_branches = False
+        self.types: Mapping[Symbol, Term] = {}
 
     def visit(self, term: Term, position: _Position, context: _Context, is_guard: bool) -> None:
         domains = (b.domain for b in context if isinstance(b, Bound) and b.symbol in term.free and b.domain)
@@ -118,6 +123,8 @@ class _GuardFinder:
                 self.visit(bound.domain, (*position, number), context, is_guard=False)
                 if self._is_constant(bound.domain, context):
                     inner += (bound,)
+                if is_builtin_of(unfold_head(bound.domain, self._definitions), ("\\", "\\cap")):
+                    self._add_emptiness(bound.domain, (*position, -number), context)
         self.visit(body, (*position, 0), inner, is_guard=term.binder is Binder.FILTER)
 
     def _visit_operands(self, term: Apply, position: _Position, context: _Context) -> None:
@@ -133,6 +140,10 @@ class _GuardFinder:
                 inner += (term.args[0] if number == 1 else negation(term.args[0]),)
             self.visit(operand, (*position, number), inner, is_guard=number in tests)
 
+    def _add_emptiness(self, domain: Term, position: _Position, context: _Context) -> None:
+        r"""``\E u \in Guests \ Staff`` has a guard in its domain."""
+        self._add_use(builtin("=", domain, builtin("{}")), position, context)
+
     def _add_use(self, condition: Term, position: _Position, context: _Context) -> None:
         # ``Role[holder] = "admin"`` is constant if it has one value for all arguments of Role.
         arguments: dict[Term, Term] = {}
@@ -144,10 +155,21 @@ class _GuardFinder:
                     arguments[argument] = ref(bound.symbol)
                     context += (bound,)
         condition = replace_terms(condition, arguments) if arguments else condition
+        # Likewise, ``who \in Writers`` is constant if it has one value for all values in the type of who.
+        if is_builtin(condition, "\\in") and (type_ := self._find_type(condition.args[0])):
+            bound = Bound(fresh("x"), type_)
+            condition, context = builtin("\\in", ref(bound.symbol), condition.args[1]), (*context, bound)
         if self._is_constant(condition, context):
             self.uses.setdefault(position, []).append((condition, context))
         else:
             self.varying.add(position)
+
+    def _find_type(self, term: Term) -> Term | None:
+        """The set that the checks give to ``v`` or ``v[e]``."""
+        if is_builtin(term, "APPLY"):
+            whole = self._find_type(term.args[0])
+            return whole.args[1] if is_builtin(whole, "[->]") else None
+        return self.types.get(term.op) if isinstance(term, Apply) else None
 
     def _is_constant(self, term: Term, context: _Context) -> bool:
         bound = {item.symbol for item in context if isinstance(item, Bound)}

@@ -11,13 +11,14 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Final
 
+from tlaverify.induction.premises.constant_types import list_domains
 from tlaverify.induction.premises.guards import ConstantGuard, list_constant_guards
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.premises.model_assumptions import holds_in_model, list_instantiated_assumptions
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import map_children
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -61,7 +62,9 @@ class AssumptionFilter:
         self._sets: Final = {c: value for c, value in self._values.items() if isinstance(value, frozenset)}
         self._intended: Final = list_instantiated_assumptions(system.module)
         formulas = (*system.assumed, *self._intended)
-        self._stated: Final = [part for formula in formulas for part in all_conjuncts(formula, system.own)]
+        self._stated: Final = [
+            _as_inclusion(part) for formula in formulas for part in all_conjuncts(formula, system.own)
+        ]
         self._accepted: Final[list[Term]] = []
         self._selected: Final[dict[Term, Term | None]] = {}
         self.withheld: Final[dict[Term, str]] = {}
@@ -129,7 +132,13 @@ class AssumptionFilter:
             return False
         left, right = formula.args
         if is_builtin(formula, "\\notin"):
-            return self._share_a_set(left, right)
+            # A null value is in no set at all.
+            is_constant = left in self._values
+            return (
+                is_constant
+                and right in sets
+                and bool(self._list_stated_wholes(left) or self._list_wholes(left))
+            )
         if is_builtin(right, "SUBSET"):  # the type of a variable, which tells the direction
             return builtin("\\subseteq", right.args[0], left) in self._stated
         if left in sets and sets[left] == sets.get(right):
@@ -143,8 +152,7 @@ class AssumptionFilter:
     def _list_stated_wholes(self, part: Term) -> list[Term]:
         """The sets of which an ASSUME makes the constant an element or a subset."""
         facts = (fact for fact in self._stated if is_builtin_of(fact, ("\\in", "\\subseteq")))
-        types = (fact.args[1] for fact in facts if fact.args[0] == part)
-        wholes = (type_.args[0] if is_builtin(type_, "SUBSET") else type_ for type_ in types)
+        wholes = (fact.args[1] for fact in facts if fact.args[0] == part)
         return [whole for whole in wholes if not is_builtin_of(whole, _BASIC_TYPES)]
 
     def _list_wholes(self, part: Term) -> list[Term]:
@@ -164,7 +172,6 @@ class AssumptionFilter:
         if not is_builtin_of(formula, ("\\in", "\\subseteq")):
             return formula
         typed, whole_type = formula.args
-        is_bounded = bool(list_bounded(formula, self._system))
 
         def widen(type_: Term) -> Term:
             if is_builtin(type_, "[->]"):
@@ -172,7 +179,7 @@ class AssumptionFilter:
             if type_ in self._sets:
                 return next(iter(self._list_wholes(type_)), type_)
             head = unfold_head(type_, self._system.own)
-            if is_builtin(head, "..") and is_bounded:
+            if is_builtin(head, "..") and type_ not in self._domains:
                 return builtin("Nat" if isinstance(head.args[0], Num) else "Int")
             if is_builtin(head, "{}") and head.args and all(isinstance(e, Str) for e in head.args):
                 return builtin("STRING") if to_string else self._add_labels(type_, typed)
@@ -186,8 +193,22 @@ class AssumptionFilter:
             return labels
         own = {label.value for label in labels.args if isinstance(label, Str)}
         sorts = self._sorts.find(typed).list_parts()
+        stored = [part for v in self._system.variables for part in self._sorts.of(v).list_parts()]
+        if any(sort.labels & own and sort in stored for sort in sorts) and not self._has_checked_type(own):
+            return builtin("STRING")  # a test of that variable may have a branch for other strings
         every = own.union(*(sort.labels for sort in sorts if sort.labels & own))
         return labels if every == own else builtin("{}", *map(Str, sorted(every)))
+
+    def _has_checked_type(self, labels: set[str]) -> bool:
+        """Whether a check lists these labels, as a type invariant does."""
+        terms = (term for text in reached([self._checks], self._system.own) for term in subterms(text))
+        return any(is_builtin(term, "{}") and {*map(Str, labels)} <= {*term.args} for term in terms)
+
+    @cached_property
+    def _domains(self) -> set[Term | None]:
+        """The domains of functions.  Numbers in them are names, so ``Root \\in 1..N`` is a type."""
+        texts = reached([self._system.init, self._checks], self._system.own)
+        return list_domains({term for text in texts for term in subterms(text)}, builtin("TRUE"))
 
     @cached_property
     def _guards(self) -> list[ConstantGuard]:
@@ -200,6 +221,13 @@ class AssumptionFilter:
         obligation = implication(self._system, conjunction(premises), as_parsed(goal))
         visible = frozenset(known.keys() & self._system.own.keys())
         return self._proves(replace(obligation, definitions=known, visible=visible))
+
+
+def _as_inclusion(formula: Term) -> Term:
+    r"""``S \subseteq T`` for ``S \in SUBSET T``."""
+    if is_builtin(formula, "\\in") and is_builtin(formula.args[1], "SUBSET"):
+        return builtin("\\subseteq", formula.args[0], formula.args[1].args[0])
+    return formula
 
 
 def _list_constants(formula: Term, system: SystemWithExamples) -> set[Symbol]:

@@ -17,7 +17,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import Kind, Level, ref
+from tlaverify.kernel.term import Kind, Level, Term, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.problems import did_you_mean
@@ -75,7 +75,7 @@ class Subject:
     skipped   the other checks of the configuration, and the other open theorems, each with the reason.
     warnings  the warnings about the text of all these modules.
     theorem   the id of the open theorem that gives the check, if nothing else names a property.
-    has_own_init  whether the module's Init replaces an INIT of the model that only restates the invariant.
+    step_start  the model's INIT, if it restates the invariant and ``system`` has the module's Init instead.
     """
 
     program: Program
@@ -85,7 +85,7 @@ class Subject:
     skipped: tuple[tuple[Check, str], ...] = ()
     warnings: tuple[Diagnostic, ...] = ()
     theorem: str = ""
-    has_own_init: bool = False
+    step_start: Term | None = None
 
     @property
     def has_steps_of_model(self) -> bool:

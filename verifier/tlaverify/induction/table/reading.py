@@ -12,7 +12,7 @@ from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, Subject, list_state_predicates, read_subject
 from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
-from tlaverify.induction.table.start import starts_from_candidate, with_own_init
+from tlaverify.induction.table.start import with_own_init
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level, Term
 from tlaverify.language.semantics.levels import level_of
@@ -30,8 +30,7 @@ def read_candidate(
     question = replace(question, hints=hints, property_flag="--invariant", hint_flag="--lemma")
     subject = read_subject(question, workspace, options.roots)
     invariants = _list_invariants(question, subject)
-    if not question.specification and starts_from_candidate(subject.system, [f for _, f in invariants]):
-        subject = with_own_init(subject)
+    subject = with_own_init(subject, [formula for _, formula in invariants], bool(question.specification))
     _require_new_module(options.proof_file, subject)
     context = QuestionContext(
         question,

@@ -9,10 +9,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tlaverify.induction.question.subject import Subject
+from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Bind, Level, Term, conjunction, is_builtin_of, ref
+from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.model import own_spec
@@ -21,30 +22,32 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
 def starts_from_candidate(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
-    """Whether the initial predicate states the invariants, and is not the one that the module intends."""
-    own = _find_own_init(system)
-    if own is not None and _list_parts(own, system) <= _list_parts(system.init, system):
+    """Whether the initial predicate uses or restates the invariants, and the module has no other."""
+    if _find_own_init(system) is not None:
         return False
     initial, candidate = (_list_parts(formula, system) for formula in (system.init, conjunction(invariants)))
-    shared = initial & candidate
-    # A real initial predicate may share TypeOK with the candidate, but each has more.
-    return bool(shared) and (shared in (initial, candidate) or _assumes_more_than_types(shared))
+    return bool(initial and candidate) and (candidate <= initial or initial <= candidate)
 
 
-def _assumes_more_than_types(parts: set[Term]) -> bool:
-    return any(isinstance(part, Bind) or is_builtin_of(part, ("=>", "\\/", "~", "<", "<=")) for part in parts)
-
-
-def with_own_init(subject: Subject) -> Subject:
-    """The subject with the module's own initial predicate, if it has one."""
+def with_own_init(subject: Subject, invariants: Sequence[Term], is_named: bool) -> Subject:
+    """Add the module's own initial states if the configured ones are described by parts of the invariants."""
     system = subject.system
-    if (init := _find_own_init(system)) is None:
+    if (own := _find_own_init(system)) is None:
         return subject
+    initial, candidate = (_list_parts(formula, system) for formula in (system.init, conjunction(invariants)))
+    if initial.isdisjoint(candidate) or _list_parts(own, system) <= initial:
+        return subject
+    if is_named and not candidate <= initial:  # a second specification may well begin with TypeOK
+        return subject
+    # The configured states need no check only if they satisfy the invariants by their very text.
+    init = own if candidate <= initial else builtin("\\/", own, system.init)
     formula = replace(system, init=init).formula
-    own = replace(system, name=show(formula), init=init, fairness=(), specification=formula)
-    message = f"{show(system.init)} assumes the invariant, so {show(init)} is taken for the initial predicate"
+    wider = replace(system, name=show(formula), init=init, fairness=(), specification=formula)
+    message = (
+        f"{show(system.init)} restates conjuncts of the invariant, so the table starts from {show(init)}"
+    )
     note = Diagnostic("other-question", message, severity="note")
-    return replace(subject, system=own, has_own_init=True, warnings=(*subject.warnings, note))
+    return replace(subject, system=wider, step_start=system.init, warnings=(*subject.warnings, note))
 
 
 def _find_own_init(system: TransitionSystem) -> Term | None:
@@ -56,6 +59,11 @@ def _find_own_init(system: TransitionSystem) -> Term | None:
 
 
 def _list_parts(formula: Term, system: TransitionSystem) -> set[Term]:
-    """The conjuncts, as far as they are about the state."""
-    parts = (unfold_head(part, system.own) for part in all_conjuncts(formula, system.own))
-    return {canonical(part) for part in parts if variables_in(part, system.own)}
+    """The conjuncts, also under ``\\E``, as far as they are about the state."""
+    found = set()
+    for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)):
+        if variables_in(part, system.own) and not part.free:
+            found.add(canonical(part))
+        if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+            found |= _list_parts(open_bind(part)[1], system)
+    return found

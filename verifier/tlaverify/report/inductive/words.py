@@ -81,7 +81,7 @@ def notes(table: InductionTable) -> Iterator[str]:
     subject, outcome = table.subject, table.in_model
     if subject.model is not None:
         name = subject.model.name
-        has_other_steps = not subject.has_steps_of_model and not subject.has_own_init
+        has_other_steps = not subject.has_steps_of_model and subject.step_start is None
         if has_other_steps and not table.question.specification and subject.model.specified:
             yield (
                 f"the steps that {name} names ({', '.join(subject.model.specified)}) are not used; "
@@ -117,9 +117,7 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.INDUCTIVE:
         return NextStep("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.STEP_ONLY:
-        return NextStep(
-            "name the real initial predicate in the configuration, or a specification with --spec"
-        )
+        return NextStep("define the real initial predicate as Init, or name it with --init")
     if conclusion is Inductiveness.VACUOUS:
         return NextStep("check that some state satisfies the initial predicate")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:

@@ -6,6 +6,7 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import pairwise
 from typing import Final
 
 from tlaverify.kernel.words import plural
@@ -102,11 +103,23 @@ def _called(call: Statement, macros: Mapping[str, Macro], shown: Mapping[str, Ex
     if len(macro.parameters) != len(call.values):
         raise NotPlusCal(f"{call.names[0]} takes {plural(len(macro.parameters), 'argument')}", call.origin)
     given = dict(zip(macro.parameters, call.values, strict=True), **shown)
+    _refuse_capture(call, macro, given)
     found = [_with_arguments(statement, given) for statement in macro.body]
     found[0].label, found[0].label_origin = call.label, call.label_origin
     for statement in statements_in(found):
         statement.called_at = call.origin
     return found
+
+
+def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expression]) -> None:
+    """Raise NotPlusCal if a quantifier of the macro would bind a name in an argument."""
+    for value in (value for statement in statements_in(macro.body) for value in statement.values):
+        for start, (word, name) in enumerate(pairwise(value.words)):
+            if word not in ("\\A", "\\E", "CHOOSE") or name in given:
+                continue
+            if any(given[later].words[:1] == [name] for later in value.words[start:] if later in given):
+                message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
+                raise NotPlusCal(message, call.origin, "rename one of them")
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.binders import instantiate, open_bind
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -60,6 +60,15 @@ def list_bounded(formula: Term, system: TransitionSystem, holds: bool = True) ->
         parts = [list_bounded(part, system, holds) for part in formula.args]
         is_conjunction = is_builtin(formula, "/\\") == holds
         return [*dict.fromkeys(c for part in parts for c in part)] if is_conjunction or all(parts) else []
+    if is_builtin(formula, "\\in"):
+        members = unfold_head(formula.args[1], system.own)
+        if (
+            isinstance(members, Bind)
+            and members.binder is Binder.FILTER
+            and (base := members.bounds[0].domain)
+        ):
+            both = builtin("\\in", formula.args[0], base), instantiate(members, formula.args[:1])
+            return list_bounded(builtin("/\\", *both), system, holds)
     sides: list[tuple[Term, ...]] = []
     if is_builtin_of(formula, ("<", "<=")):
         sides = [formula.args if holds else formula.args[::-1]]
@@ -135,8 +144,11 @@ def _list_substituted(system: TransitionSystem) -> Iterator[tuple[str, Term]]:
 
 
 def _list_fixed_domains(system: TransitionSystem) -> Iterator[tuple[str, Term]]:
-    """The fixed sets that index the initial state.  Without constants, also those that index the actions."""
-    domains = [] if system.constants else [b.domain for action in system.actions for b in action.parameters]
+    """The fixed sets that index the initial state.  Without a constant set, also those of the actions."""
+    domains = [bound.domain for action in system.actions for bound in action.parameters]
+    used = (s for domain in domains if domain for s in symbols_in(domain, system.own))
+    if any(symbol.kind is Kind.CONSTANT for symbol in used):  # then the others are most likely labels
+        domains = []
     for term in (term for text in reached([system.init], system.own) for term in subterms(text)):
         if isinstance(term, Bind) and term.binder is Binder.FUNCTION:
             domains += (bound.domain for bound in term.bounds)

@@ -17,6 +17,7 @@ from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.language.semantics.files import project_folder
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.readings import is_guess
 from tlaverify.language.semantics.scope import Declared, Defined, Interpreted
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.show import is_lazy
@@ -216,7 +217,8 @@ class _Names:
         """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
         new = self.definition(other, symbol.name)
         self._require_no_substitution(symbol, new)
-        if (other in self._lines or override_of(new.symbol)) and new.symbol != symbol:  # not its own body
+        is_special = other in self._lines or override_of(new.symbol) or is_guess(new.symbol)
+        if is_special and new.symbol != symbol:  # not its own body
             new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
         elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._lines):
             raise self.refuse(f"{other} replaces {symbol.name}, and is replaced itself", symbol.name)

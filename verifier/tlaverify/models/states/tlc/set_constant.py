@@ -16,7 +16,8 @@ from tlaverify.kernel.term import Str
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.models.evaluate.values import Boolean, Model, Value, boolean, to_text
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.values import Boolean, Model, Undefined, Value, boolean, to_text
 from tlaverify.models.states.tlc.configuration import Configuration
 
 _KINDS: Final[dict[type, str]] = {
@@ -47,12 +48,21 @@ def set_constant(old: Configuration, new: Configuration, module: ModuleInfo) -> 
 
 
 def _old_values(name: str, old: Configuration, module: ModuleInfo) -> list[Value]:
-    """The value that is replaced, if it is written out."""
+    """The value that is replaced, if a configuration could state it."""
     if name in old.values:
         return [old.values[name]]
     entry = module.scope.lookup(old.replaced.get(name, name))
-    body = entry.definition.body if isinstance(entry, Defined) else None
-    return [body.value] if isinstance(body, Str) else []
+    if not isinstance(entry, Defined) or entry.definition.params:
+        return []
+    given = {symbol: old.values[symbol.name] for symbol in module.constants if symbol.name in old.values}
+    value = evaluate(
+        entry.definition.body, Interpretation(given, definitions=module.definitions, steps=10_000)
+    )
+    # Any value may stand for an unbounded CHOOSE, which the evaluator gives a model value.
+    is_plain = not isinstance(value, Undefined | Model) and all(
+        type(atom) in _KINDS for atom in _atoms([value])
+    )
+    return [value] if is_plain and not isinstance(value, Undefined) else []
 
 
 def _fit(name: str, value: Value, examples: list[Value], old: Configuration, module: ModuleInfo) -> Value:
@@ -65,6 +75,7 @@ def _fit(name: str, value: Value, examples: list[Value], old: Configuration, mod
         if kinds == {str} and module.scope.lookup(value.name) is None:
             return value.name
         has_namesake = is_truth or value.name in examples or _has_string(module, value.name)
+        has_namesake |= isinstance(module.scope.lookup(value.name), Defined)
         if kinds != {Model} and value.name != name and has_namesake:
             raise _refuse(name, f"{value.name} would be a new model value")
     if kinds and type(value) not in kinds:

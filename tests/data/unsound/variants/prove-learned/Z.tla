@@ -1,0 +1,5 @@
+---- MODULE Z ----
+EXTENDS Ring
+THEOREM W == Slots > 2
+THEOREM F == Slots = Slots + 1
+====
