@@ -1,6 +1,4 @@
-# make verify   set up .venv, then prove this repository's systems
-# make test     set up .venv, then run the test suite; make test-drills its longest parts
-# Others: lint, docs, bench, drill-missing, drills, corpus CORPUS=DIR, find-again CORPUS=DIR, soundness, lock, release-check, clean.
+# Each target sets up .venv if necessary.  `make help` lists them, and `python -m bench` the longer runs.
 
 ifeq ($(OS),Windows_NT)
 BIN := .venv/Scripts
@@ -26,27 +24,20 @@ SPECS ?=
 # All stamps install into one environment.
 .NOTPARALLEL:
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-drills test-slow test-all lint docs bench infer-bench drills corpus find-again soundness differential random-proofs drill-missing lock release-check clean
+.PHONY: help verify test test-slow lint docs bench infer-bench corpus find-again lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
-	@echo 'make test                   run the test suite, but for its drills'
-	@echo 'make test-drills            whole systems, searches and random modules: the longest tests'
-	@echo 'make test-all               both'
-	@echo 'make test-slow              the slow tests that every change must pass'
+	@echo 'make test                   run the quick tests'
+	@echo 'make test-slow              run the other tests; .ci/run runs both'
 	@echo 'make lint                   ruff, mypy --strict, import-linter'
 	@echo 'make docs                   build the documentation site in build/docs; fail on a broken link'
-	@echo 'make bench                  speed and memory, as ratios'
+	@echo 'make bench                  speed and memory, as ratios; python -m bench lists all benchmarks'
 	@echo 'make infer-bench DIR=D      find the invariants of the public benchmarks in D (will62794/endive); refute them without a guard'
-	@echo 'make drills                 200 times kill -9, a quarter of the CPU, an hour of typing: all is as before'
 	@echo 'make corpus CORPUS=DIR      read every module with proofs below DIR'
 	@echo 'make find-again CORPUS=DIR  take out each proof below DIR, one at a time, and look for it again'
-	@echo 'make soundness              the soundness suite under full budgets'
-	@echo 'make drill-missing          delete 100 citations at random: are they named again? and all that are spare'
 	@echo 'make lock                   write requirements/locked.txt anew, with hashes'
 	@echo 'make release-check          build the release, install it in clean environments, use it'
-	@echo 'make differential           20,000 random theorems: encodings against evaluator'
-	@echo 'make random-proofs          look for proved and false steps in random proofs; MINUTES=30 SEED=1'
 
 .venv/.runtime-stamp: $(LOCK)
 	@$(PYTHON) tools/bootstrap.py runtime
@@ -61,17 +52,11 @@ verify: .venv/.runtime-stamp
 	$(BIN)/verify all $(SPECS)
 
 test: .venv/.dev-stamp
-	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "not drill and not slow"
-
-test-drills: .venv/.dev-stamp
-	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "drill or slow"
+	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "not slow"
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
 test-slow: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m "slow and not drill"
-
-test-all: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20
+	$(BIN)/python -m pytest -q -n logical --dist load --maxschedchunk 4 --durations 20 -m slow
 
 lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs
@@ -96,11 +81,6 @@ else
 	@echo 'skipped large_models: set CHECKOUTS to the folder with the repositories of bench/large_models.toml'
 endif
 
-drills: .venv/.runtime-stamp
-	$(BIN)/python -m bench drills kill
-	$(BIN)/python -m bench drills throttle
-	$(BIN)/python -m bench editor_drill
-
 infer-bench: .venv/.dev-stamp
 	@test -n "$(DIR)" || { echo 'usage: make infer-bench DIR=... [NAMES=...]'; exit 2; }
 	$(BIN)/python -m bench infer_bench $(DIR) $(NAMES); proofs=$$?; \
@@ -113,31 +93,6 @@ corpus: .venv/.runtime-stamp
 find-again: .venv/.runtime-stamp
 	@test -n "$(CORPUS)" || { echo 'usage: make find-again CORPUS=DIR [CORPUS_ARGS=...]'; exit 2; }
 	$(BIN)/python -m bench find_again $(CORPUS_ARGS) "$(CORPUS)"
-
-# Hours of solver time, of which only what has changed is asked: answers are kept by the exact text, solver and budget.
-# What is left out asks how good advice on citations is; "make drill-missing" does that.
-soundness: .venv/.dev-stamp
-	TLAVERIFY_ANSWERS=.tlaverify/answers TLAVERIFY_CANDIDATES=60 TLAVERIFY_DIFFERENTIAL=2000 TLAVERIFY_FOLLOWS=20000 TLAVERIFY_INSTANCES=2000 \
-	TLAVERIFY_INTERPRETATIONS=12 TLAVERIFY_RENAMED=40 \
-	TLAVERIFY_LIBRARY_TRIES=400 TLAVERIFY_RANDOM_BUDGET=0.2 TLAVERIFY_SOUNDNESS_BUDGET=2 TLAVERIFY_SEARCH_BUDGET=20 \
-	$(BIN)/python -m pytest $(PYTEST_ARGS) tests/soundness tests/systems tests/unit/explain/test_counterexample.py \
-	tests/unit/search/proof_search/test_strategies.py --full-budget \
-	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py
-
-drill-missing: .venv/.dev-stamp
-	$(BIN)/python -m bench drill_missing $(DRILL_ARGS) specs/paxos/PaxosHistVar.tla specs/bakery/Bakery*Proof.tla
-	$(BIN)/python -m pytest -q tests/systems/test_minimise.py --full-budget
-
-# Ten runs of 2,000, each with its own seed; the first that fails shows a small theorem and ends it.
-differential: .venv/.dev-stamp
-	for seed in 1 2 3 4 5 6 7 8 9 10; do \
-	TLAVERIFY_DIFFERENTIAL=2000 TLAVERIFY_DIFFERENTIAL_SEED=$$seed \
-	$(BIN)/python -m pytest -q tests/soundness/test_differential.py || exit 1; done
-
-MINUTES ?= 30
-SEED ?= 1
-random-proofs: .venv/.runtime-stamp
-	$(BIN)/python -m bench proof_drill --minutes $(MINUTES) --seed $(SEED)
 
 # The same versions as in runtime.txt, for every platform, with the hashes that pip checks.
 lock: .venv/.dev-stamp

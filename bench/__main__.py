@@ -45,6 +45,7 @@ SCRIPTS: Final = {
         "random_models": "write small random TLC models for against_tlc",
         "compare_values": "compare the values of random expressions with TLC's",
         "random_projects": "compare how TLC and we read random projects of several files",
+        "long_tests": "run tests with all their cases, more random examples, or full budgets",
         "proof_drill": "look for false steps that are proved, in random proofs",
         "drills": "kill or throttle runs, and compare their results",
         "editor_drill": "send hours of typing to the language server",

@@ -19,6 +19,7 @@ os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check term
 
 import preloaded
 import pytest
+import sampling
 import shared_work
 from hypothesis import HealthCheck, settings
 
@@ -52,11 +53,16 @@ settings.load_profile("no clock")
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--write-golden", action="store_true", help="rewrite the expected texts in tests/golden")
     parser.addoption("--full-budget", action="store_true", help="run the soundness suite under full budgets")
+    parser.addoption("--all-cases", action="store_true", help="run all cases of the tests that take a sample")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    sampling.all_cases = config.getoption("--all-cases")
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """The longest tests first: one that began last would run alone."""
-    items.sort(key=lambda item: not any(map(item.get_closest_marker, ("drill", "slow"))))
+    items.sort(key=lambda item: not item.get_closest_marker("slow"))
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -195,7 +201,7 @@ def tlc(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., str]:
 
 @pytest.fixture
 def full_budget(request: pytest.FixtureRequest) -> bool:
-    """Whether the run may take its time (``make soundness``)."""
+    """Whether the run may take its time (``python -m bench long_tests soundness``)."""
     return bool(request.config.getoption("--full-budget"))
 
 

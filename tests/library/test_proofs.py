@@ -41,7 +41,7 @@ def digests(module: ModuleInfo) -> dict[str, str]:
     return {t.id: statement_digest(t.statement, module.definitions.get) for t in module.theorems}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("file", PROOFS, ids=lambda file: file.stem)
 def test_the_library_s_own_statements_are_proved(file: Path) -> None:
     program = load_module(file)

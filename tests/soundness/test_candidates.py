@@ -24,7 +24,7 @@ from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 MODULES = int(os.environ.get("TLAVERIFY_CANDIDATES", "12"))
 SMALLEST = (SearchBounds(1, 1, steps=5_000),)

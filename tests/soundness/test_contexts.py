@@ -29,7 +29,7 @@ LISTED = {
 }
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("file", sorted((ROOT / "specs").rglob("*.tla")), ids=lambda f: f.stem)
 def test_false_does_not_follow(file, full_budget, answers):
     program = load_module(file, [file.parent])

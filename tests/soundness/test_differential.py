@@ -213,7 +213,7 @@ def false_one(obligation: Obligation, count: int) -> tuple[Obligation, Interpret
 
 @cache
 def asked_before() -> SqliteCache | None:
-    """The cache of ``make soundness``, which lasts from one run to the next."""
+    """The cache of ``python -m bench long_tests soundness``, which lasts from one run to the next."""
     folder = os.environ.get("TLAVERIFY_ANSWERS")
     return SqliteCache(Path(folder).absolute()) if folder else None
 
@@ -305,7 +305,7 @@ def _check(drawn: Theorems) -> None:
         assert how == []
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_what_is_false_is_not_proved() -> None:
     checking(THEOREMS, SEED)()
     if FIGURES:

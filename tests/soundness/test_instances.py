@@ -136,7 +136,7 @@ def tell(drawn: Modules, claim: Claim, obligation: Obligation, what: str) -> Non
     note(f"{claim.use}\n  stands for {claim.plain}\n  {obligation.goal!r}\n  {what}")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_uses_are_what_they_stand_for() -> None:
     @seed(SEED)
     @settings(

@@ -6,10 +6,9 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 ``[omitted]``.  The modules of ``refused/`` have errors: each of their theorems must be refused
 with a diagnostic or stay unproved.
 
-CI asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
-contradictory, which shows at once; ``make test`` does so for the first strategy only.
-The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET
-(default 0.02) nominal seconds for each query; ``make soundness`` raises that budget.
+CI asks both solvers with a tiny budget, because a mistake in an encoding usually makes a query
+contradictory, which shows at once; ``make test`` asks only Z3, with the first strategy.
+With ``--all-cases``, each query gets TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) nominal seconds.
 """
 
 from __future__ import annotations
@@ -21,6 +20,7 @@ from itertools import product
 from pathlib import Path
 
 import pytest
+import sampling
 from asking import answer
 from loaded_modules import read_theorems
 
@@ -49,7 +49,7 @@ from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 HERE = Path(__file__).parent
 BUDGET = float(os.environ.get("TLAVERIFY_SOUNDNESS_BUDGET", "0.02"))
-QUICK = {"z3": 0.002}
+QUICK = BUDGET if sampling.all_cases else 0.002
 THOROUGH = {"z3": BUDGET, "cvc5": BUDGET}
 """The budget of a query for each solver, in nominal seconds."""
 
@@ -126,9 +126,9 @@ def test_there_are_enough() -> None:
 @pytest.mark.parametrize(
     ("strategies", "budgets"),
     [
-        pytest.param(STRATEGIES[:1], QUICK, id="first"),
-        pytest.param(STRATEGIES[1:], QUICK, id="others", marks=pytest.mark.slow),
-        pytest.param(STRATEGIES, THOROUGH, id="thorough", marks=pytest.mark.drill),
+        pytest.param(STRATEGIES[:1], {"z3": QUICK}, id="first"),
+        pytest.param(STRATEGIES[:1], {"cvc5": QUICK}, id="first-cvc5", marks=pytest.mark.slow),
+        pytest.param(STRATEGIES[1:], {"z3": QUICK, "cvc5": QUICK}, id="others", marks=pytest.mark.slow),
     ],
 )
 @pytest.mark.parametrize("half", [0, 1])

@@ -65,7 +65,7 @@ def verdict(claim: Claim, module: ModuleInfo, tries: int) -> bool | None:
     return seen
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_no_theorem_of_the_library_is_false() -> None:
     truths: dict[tuple[str, int], bool | None] = {}
     for name in library_modules():

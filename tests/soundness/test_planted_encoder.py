@@ -73,7 +73,7 @@ SOON = {
     "CHOOSE always finds something",
     "records list their fields as written",
 }
-"""What is found soon; ``make soundness`` looks for all of them."""
+"""What is found soon; ``python -m bench long_tests soundness`` looks for all of them."""
 
 
 @pytest.fixture(autouse=True)
@@ -114,7 +114,7 @@ def run_on(root: Path, *, shrink: bool = False) -> subprocess.CompletedProcess[s
 def test_a_mistake_in_the_encoder_is_found(name: str, tmp_path: Path, full_budget: bool) -> None:
     root = copy_with(MISTAKES[name], tmp_path)
     if not full_budget and name not in SOON:
-        pytest.skip("found among more theorems: make soundness")
+        pytest.skip("found among more theorems: python -m bench long_tests soundness")
     done = run_on(root)
     assert done.returncode == 1, done.stdout + done.stderr
     assert "counterexample: " in done.stderr
@@ -122,7 +122,7 @@ def test_a_mistake_in_the_encoder_is_found(name: str, tmp_path: Path, full_budge
 
 def test_what_finds_it_is_small(tmp_path: Path, full_budget: bool) -> None:
     if not full_budget:
-        pytest.skip("shrinking takes its time: make soundness")
+        pytest.skip("shrinking takes its time: python -m bench long_tests soundness")
     mistake = MISTAKES["Tail of the empty sequence is a sequence"]
     done = run_on(copy_with(mistake, tmp_path), shrink=True)
     assert done.returncode == 1, done.stdout + done.stderr

@@ -1,4 +1,4 @@
-"""No false step of a random hierarchical proof is proved.  ``make random-proofs`` runs this for longer."""
+"""No false step of a random hierarchical proof is proved.  ``bench/proof_drill.py`` tries more."""
 
 from __future__ import annotations
 

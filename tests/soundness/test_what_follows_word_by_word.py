@@ -30,7 +30,7 @@ from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, negation, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 SEQUENTS: Final = int(os.environ.get("TLAVERIFY_FOLLOWS", "1000"))
 SEED: Final = int(os.environ.get("TLAVERIFY_FOLLOWS_SEED", "0"))

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from itertools import product
 from pathlib import Path
 
 import pytest
 from infer_orders import reordered
+from sampling import sample
 
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
@@ -102,9 +104,8 @@ def test_the_whole_gallery_is_covered() -> None:
     assert {file.stem for file in protocols} == PROPERTIES.keys()  # the others add properties to a protocol
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("change", CHANGES)
-@pytest.mark.parametrize("name", PROPERTIES)
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "change"), sample(product(PROPERTIES, CHANGES), every=9))
 def test_the_verdict_stays(name: str, change: str, tmp_path: Path) -> None:
     assert infer(changed(name, change, tmp_path)) == 0
 
@@ -144,7 +145,7 @@ Covered == spent <= Total
 """
 
 
-@pytest.mark.parametrize("guard", ["TRUE", pytest.param("Len(minutes) >= 0", marks=pytest.mark.drill)])
+@pytest.mark.parametrize("guard", ["TRUE", pytest.param("Len(minutes) >= 0", marks=pytest.mark.slow)])
 def test_quorums_and_a_sequence_do_not_hide_a_linear_equation(guard: str, tmp_path: Path) -> None:
     """If the sequence is read, the strategy for quorums and sequences fails, and the general one follows."""
     (tmp_path / "Fund.tla").write_text(FUND % guard, encoding="utf-8")

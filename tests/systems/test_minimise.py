@@ -93,7 +93,7 @@ def part_of(short: tuple[str, ...], long: tuple[str, ...]) -> bool:
     return all(word in rest for word in short)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_at_least_a_third_of_the_citations_goes(
     name: str, loaded: str, tmp_path: Path, full_budget: bool, answers: SqliteCache

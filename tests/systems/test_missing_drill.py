@@ -1,4 +1,4 @@
-"""Citations deleted at random are named again: a few in the suite, a hundred with ``make drill-missing``."""
+"""Citations deleted at random are named again: a few in the suite, a hundred with ``--full-budget``."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 

@@ -12,6 +12,7 @@ import tomllib
 from pathlib import Path
 
 import pytest
+from sampling import sample
 
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -66,7 +67,7 @@ def failing(file, original, full_budget, answers):
     return {r.step.partition("!")[2] for r in results if not isinstance(r.verdict, Proved)}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_z3_alone_proves_it_whatever_the_seed(seed):
     todo = [o for name in MODULES for o in obligations(SPECS / f"{name}.tla")]
@@ -82,8 +83,8 @@ def test_the_typed_encoding_proves_the_whole_inductive_step_without_a_proof():
     assert isinstance(result.verdict, Proved)
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("mutant", MUTANTS, ids=lambda m: m["id"])
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", sample(MUTANTS, every=9), ids=lambda m: m["id"])
 @pytest.mark.parametrize(
     ("name", "key"), [*zip(MODULES, ("fails", "auto"), strict=True)], ids=["steps", "auto"]
 )
@@ -103,7 +104,7 @@ FALSE_STEPS = {
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "edit", "false"), FALSE_STEPS.values(), ids=FALSE_STEPS)
 def test_the_false_steps_of_a_mutant_are_not_proved(name, edit, false, tmp_path):
-    """The part of the drills that CI runs, with a budget that suffices for the original steps."""
+    """CI runs this for every mutant, with a budget that suffices for the original steps."""
     file, _ = edited(tmp_path, name, edit)
     steps = {f"{name}!{step}" for step in false}
     results = run([o for o in obligations(file) if o.step in steps], QUICK).results
@@ -128,8 +129,10 @@ def test_an_unreadable_garble_is_refused_at_its_own_line(garble, tmp_path):
     assert lines <= set(garble["at"])
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("garble", [g for g in GARBLES if g["expect"] != "refused"], ids=lambda g: g["id"])
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "garble", sample((g for g in GARBLES if g["expect"] != "refused"), every=8), ids=lambda g: g["id"]
+)
 def test_a_garble_is_reported_at_its_own_place(garble, original, tmp_path, full_budget, answers):
     file, _ = edited(tmp_path, MODULES[0], garble)
     assert failing(file, original, full_budget, answers) == set(garble.get("steps", []))

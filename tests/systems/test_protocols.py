@@ -6,6 +6,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from sampling import sample
 
 from tlaverify.frontends.cli.start import run
 
@@ -36,8 +37,8 @@ def module(name: str) -> Path:
     return file
 
 
-@pytest.mark.drill
-@pytest.mark.parametrize("name", sorted(SOLVED.keys() - {"RaftLog"}))  # test_readme has that
+@pytest.mark.slow
+@pytest.mark.parametrize("name", sample(sorted(SOLVED.keys() - {"RaftLog"}), every=5))  # README has that
 def test_the_invariant_is_found_and_proved(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     goal = SOLVED[name][0]
     code = run(["infer", str(module(name)), "--property", goal, "--jobs", "1"])
@@ -59,6 +60,6 @@ def test_without_a_guard_there_is_a_trace(
     assert f"{goal} is false in a reachable state" in capsys.readouterr().out
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_domains_that_depend_on_the_process() -> None:
     assert run(["infer", str(module("BakeryDeconstructedAtomic")), "--property", "Mutex", "--jobs", "1"]) == 0

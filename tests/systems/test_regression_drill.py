@@ -16,7 +16,7 @@ from pathlib import Path
 import preloaded
 import pytest
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 PAXOS = "paxos/PaxosHistVarAuto.tla"

@@ -1,4 +1,4 @@
-"""Short forms of the drills; ``make drills`` runs the long ones."""
+"""Short forms of the drills; ``python -m bench drills`` runs the long ones."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from types import ModuleType
 
 import pytest
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[3]
 

@@ -34,7 +34,7 @@ def texts(found: Iterable[Obligation], strategy: str) -> dict[str, list[str]]:
 
 
 @pytest.mark.parametrize(
-    "strategy", ["typed-def", *(pytest.param(s, marks=pytest.mark.drill) for s in ("typed-inl", "untyped"))]
+    "strategy", ["typed-def", *(pytest.param(s, marks=pytest.mark.slow) for s in ("typed-inl", "untyped"))]
 )
 def test_the_order_of_encoding_has_no_influence(strategy: str) -> None:
     paxos = obligations(SPECS / "paxos" / "PaxosHistVar.tla")

@@ -8,6 +8,7 @@ from functools import cache, partial
 from pathlib import Path
 
 import pytest
+from sampling import sample
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import (
@@ -302,14 +303,14 @@ def refuted(obligations: Sequence[Obligation], models: bool) -> list[Obligation]
     return [o for o in obligations if search(o) is not None]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_nothing_valid_is_refuted(full_budget: bool) -> None:
     assert [o.id for o in refuted(suite("valid"), models=full_budget)] == []
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_most_of_what_is_false_is_refuted() -> None:
-    false = suite("invalid")
+    false = sample(suite("invalid"), every=5)
     found = refuted(false, models=False)
     assert len(found) > 0.4 * len(false)
     assert [o.id for o in found if prove_trivial(o)] == []

@@ -176,7 +176,7 @@ def test_tlc_reports_the_violation(name: str, tlc: Callable[..., str], tmp_path:
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/paxos.toml").read_text(encoding="utf-8"))["mutant"]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["phase2b-no-guard", "last-voted-any", "quorums-disjoint"])
 def test_paxos(mutant: str, tmp_path: Path) -> None:
     spec = ROOT / "specs" / "paxos" / "PaxosHistVarAuto.tla"

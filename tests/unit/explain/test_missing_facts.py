@@ -37,7 +37,7 @@ def failing(line: str, word: str, folder: Path) -> Obligation:
     return todo[-1]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "word"),
     [

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from obligation_for_tlc import write_for_tlc
+from sampling import sample
 
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
@@ -87,10 +88,10 @@ VIOLATED = r"(Action property GoalOfTheStep|Invariant Goal) is violated|The inva
 
 
 ALL = [(family, mutant) for family in ("paxos", "bakery") for mutant in mutants(family)]
-BROKEN = [(family, mutant) for family, mutant in ALL if any(failing(family, mutant).values())]
+BROKEN = sample(((f, mutant) for f, mutant in ALL if any(failing(f, mutant).values())), every=11)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(("family", "mutant"), BROKEN, ids=[m["id"] for _, m in BROKEN])
 def test_what_a_mutant_breaks_has_a_small_counterexample(
     family: str, mutant: dict[str, Any], tmp_path: Path, full_budget: bool, tlc: Callable[..., str]

@@ -97,7 +97,7 @@ def yes(obligations: Sequence[Obligation]) -> list[bool]:
     return [True for _ in obligations]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_what_suffices_is_found(program: Program) -> None:
     (found,) = needed_citations(program.main, program, {"Stock!Step"}, proved, proved)
     assert [found.node.defs[i].path[0].name for i in found.defs] == ["Inv", "Next", "Put", "Get"]  # type: ignore[union-attr]

@@ -132,7 +132,7 @@ def placed(kind: str, reference: str, place: str) -> tuple[str, str]:
     return theorems(*STEPS[kind], reference, place == "after")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_all_parts_of_all_steps_as_sany_reads_them(tmp_path: Path) -> None:
     cases = {f"T{i}": case for i, case in enumerate(every_reference())}
     references = {

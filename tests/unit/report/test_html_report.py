@@ -101,7 +101,7 @@ def shown(driver: Driver) -> list[str]:
 # -- in the browser ---------------------------------------------------------------------------------------
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @needs_browser
 def test_proved_steps_are_folded_and_failing_ones_open(opened: Driver) -> None:
     proved, open_one = step(opened, "<1>1"), step(opened, "<1>2")
@@ -119,7 +119,7 @@ def test_proved_steps_are_folded_and_failing_ones_open(opened: Driver) -> None:
     assert all(o.is_displayed() for o in opened.find_elements(By.CSS_SELECTOR, ".obligation"))
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @needs_browser
 def test_filters_by_verdict_time_and_name(opened: Driver) -> None:
     assert len(shown(opened)) == 7
@@ -138,7 +138,7 @@ def test_filters_by_verdict_time_and_name(opened: Driver) -> None:
     assert shown(opened) == ["Mixed!<1>4/goal"]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @needs_browser
 def test_the_keyboard_reaches_and_folds_everything(opened: Driver) -> None:
     opened.switch_to.active_element.send_keys(Keys.TAB)
@@ -245,7 +245,7 @@ def test_nothing_comes_from_outside_and_no_text_becomes_code(opened: Driver, pag
     assert "<b>bold</b> &amp;" in one(opened, ".listing").text
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @needs_browser
 @pytest.mark.parametrize("name", ["light", "dark"])
 def test_all_text_can_be_read_in_light_and_dark(opened: Driver, name: str) -> None:
@@ -258,7 +258,7 @@ def test_all_text_can_be_read_in_light_and_dark(opened: Driver, name: str) -> No
     assert poor == []
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @needs_browser
 @pytest.mark.parametrize("width", [400, 700, 1000, 1600])
 def test_the_page_is_never_wider_than_the_window(opened: Driver, width: int) -> None:

@@ -27,7 +27,7 @@ def test_its_base_has_a_supported_python() -> None:
     assert version is not None and version[1] in release_check.SUPPORTED
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_its_steps_install_a_command_that_proves(tmp_path: Path) -> None:
     """In an empty folder and a new environment: what is copied, the steps in their order, the command."""
     names = [name for name, _ in INSTRUCTIONS]

@@ -135,7 +135,7 @@ def test_a_change_of_the_model_gives_13_until_it_is_accepted(project, name):
     assert gate(project)[:2] == (0, "passed")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     def said(*flags, code=13):
         done = project.verify("ledger", "check", *flags)

@@ -101,7 +101,7 @@ def test_what_a_module_extends_may_not_leave_the_roots(capsys, monkeypatch, tmp_
     assert run(["list", "-I", "outside", "project/Main.tla"]) == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_module_of_50_000_lines(capsys, tmp_path):
     lines = ["---- MODULE Long ----", "EXTENDS Naturals"]
     for n in range(10_000):

@@ -44,7 +44,7 @@ def verify(capsys):
     return lines
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_from_the_first_proof_to_a_harmless_edit(verify):
     lines = verify("infer Lock.tla --write --report page.html")
     assert sorted(line.partition(" for ")[0] for line in lines[:2]) == ["Known is proved", "Mutex is proved"]

@@ -239,7 +239,7 @@ def forge(project: Path, cache: Path) -> None:
     level.keep(path, roots, program.states, replace(record, results=results))
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_lying_record_is_found_by_all_that_promise_to(
     project: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -32,7 +32,7 @@ EDITS = {
 }
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("edit", EDITS)
 def test_an_edited_module_gives_the_same_output_with_and_without_the_cache(
     edit: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]

@@ -32,8 +32,8 @@ IN_EMPTY_FOLDER = [
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 
 IN_REPOSITORY = [
-    pytest.param("README.md", "Paxos and the Bakery", [0, 0, 0], marks=pytest.mark.drill),
-    pytest.param("docs/systems.md", "", [0], marks=pytest.mark.drill),
+    pytest.param("README.md", "Paxos and the Bakery", [0, 0, 0], marks=pytest.mark.slow),
+    pytest.param("docs/systems.md", "", [0], marks=pytest.mark.slow),
 ]
 
 
@@ -122,7 +122,7 @@ def test_every_example_is_run_or_marked() -> None:
     assert [page for page, text in texts.items() if "$ verify" in NOT_RUN.sub("", text)] == []
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_python_example(tmp_path: Path) -> None:
     (program,) = (block for kind, block in FENCED.findall(section("docs/api.md", "")) if kind == "python")
     script = tmp_path / "example.py"

@@ -171,7 +171,7 @@ def test_what_tla_leaves_open_is_reported(folder: Path, capsys: pytest.CaptureFi
     assert 'declare a constant in place of "a"' in reported
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", "--write", "Proof.tla", "-j", "1", "-v"]) == 11
     said = capsys.readouterr().out

@@ -214,7 +214,7 @@ HARD = "".join(
 )
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [name for name in PROVING if name not in ("infer", "inductive")])
 def test_what_ctrl_c_leaves_unanswered_is_listed(installed, tmp_path, command) -> None:
     (tmp_path / "Hard.tla").write_text(f"---- MODULE Hard ----\nEXTENDS Naturals\n{HARD}====\n")
@@ -222,7 +222,7 @@ def test_what_ctrl_c_leaves_unanswered_is_listed(installed, tmp_path, command) -
     assert any(name.startswith(("Hard!T2", "Hard.tla")) for name in unanswered(document))
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["infer Lock.tla", "infer .", "inductive Lock.tla"])
 def test_ctrl_c_leaves_the_checks_of_a_model_unanswered(installed, tmp_path, line) -> None:
     shutil.copytree(DATA, tmp_path, dirs_exist_ok=True)

@@ -40,7 +40,7 @@ def test_another_folder_can_be_named_and_no_file_is_replaced(skill) -> None:
     assert run(["init", "--skill"]) == 0 and skill.read_text() == "verify, in my own words"
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_each_command_exits_as_the_skill_says(skill, capsys) -> None:
     blocks = re.findall(r"```sh\n(.*?)```", skill.read_text(), re.DOTALL)
     lines = [line for block in blocks for line in block.splitlines()]

@@ -64,7 +64,7 @@ LONG = {"explain_failure", "find_smaller_steps"}
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(n, marks=pytest.mark.drill) if n in LONG else n for n in LEADS_ON]
+    "name", [pytest.param(n, marks=pytest.mark.slow) if n in LONG else n for n in LEADS_ON]
 )
 def test_a_suggested_command_leads_on(name: str, loaded: str, tmp_path: Path) -> None:
     text, command, suggested, expected = LEADS_ON[name]

@@ -61,7 +61,7 @@ def test_the_tree_and_the_summary_are_there_and_the_bar_is_gone():
     assert text.count("\x1b[?25l") == text.count("\x1b[?25h")  # the cursor is shown again
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("columns", [24, 40])
 def test_a_narrow_terminal(columns):
     code, text = on_a_terminal(columns, "check", "Counter.tla", "Mixed.tla", "--budget", "0.02")

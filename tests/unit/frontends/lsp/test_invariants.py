@@ -61,7 +61,7 @@ def test_a_theorem_without_a_proof_gets_one(edit: Edit, tmp_path: Path) -> None:
     assert "pending" not in {marks[n] for n in marks if n <= line}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_search_can_be_stopped_and_the_view_names_the_lemma_that_it_finds(
     edit: Edit, tmp_path: Path
 ) -> None:
@@ -136,7 +136,7 @@ def test_no_search_outlives_the_editor(edit: Edit, tmp_path: Path) -> None:
     assert all(gone(pid) for pid in searching)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_definition_offers_its_table_of_conjuncts_and_actions(edit: Edit, tmp_path: Path) -> None:
     editor = edit()
     uri = editor.open(tmp_path / "Lock.tla", LOCK)

@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from sampling import sample
 from test_edits import actions, at, edited
 from wire import Editor
 
@@ -129,7 +130,9 @@ def utf16_edited(text: str, edits: list[dict[str, Any]]) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.drill) for n in range(1, 6))])
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in sample(range(1, 6), every=5))]
+)
 def test_nothing_that_is_typed_is_lost(loaded: str, tmp_path: Path, seed: int) -> None:
     typist, chance = Typist([loaded, "lsp"], tmp_path), random.Random(seed)
     typist.begin(tmp_path / "Typed.tla", chance)

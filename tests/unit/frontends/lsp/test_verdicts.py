@@ -56,7 +56,7 @@ def expected(module: dict[str, Any], program: Program) -> dict[int, str]:
     return {line: marks[name] for name, line in places if name in marks}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_they_are_those_of_the_command(loaded: str, tmp_path: Path) -> None:
     """Both prove everything; the second has only the solvers' answers of the first, and no verdicts."""
     folder, known = copied(tmp_path / "specs"), KnownModules()

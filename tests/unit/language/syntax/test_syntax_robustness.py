@@ -188,7 +188,7 @@ def test_large_but_reasonable(body: Callable[[], str]) -> None:
     assert isinstance(definition, ast.OpDef)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_fifty_thousand_lines() -> None:
     units = SAMPLE.split("\n", 2)[2].removesuffix("====\n")
     copies = 50_000 // units.count("\n") + 1

@@ -97,7 +97,7 @@ def test_a_comment_above_an_assertion_changes_no_meaning(folder: Folder) -> None
     assert folder.verify("ledger check") == 13
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_proof_for_a_toolbox_model_extends_the_specification(folder: Folder) -> None:
     folder.module(
         "Pair",
@@ -160,7 +160,7 @@ def test_two_models_with_one_name(folder: Folder) -> None:
         folder.edit(f"{name}/MCProof.tla", "OMITTED\n", "BY DEF IndInv\n")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_toolbox_model_beside_another(folder: Folder) -> None:
     for name in ("a", "b"):
         folder.copy("everyday/lease", name)

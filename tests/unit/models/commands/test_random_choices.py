@@ -37,7 +37,7 @@ def test_a_choice_is_made_again_for_each_value_of_another_variable(folder: Folde
     assert folder.gate() == 10
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_deep_violation_does_not_wait_for_all_outcomes(folder: Folder) -> None:
     body = "Init == x = 0 /\\ y = 0\nNext == x' = RandomElement(1..200) /\\ y' = y + 1\nOk == y < 100"
     folder.module("M", HEAD + body, f"{CONFIGURATION} CHECK_DEADLOCK FALSE")

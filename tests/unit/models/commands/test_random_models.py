@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import sampling
 from random_models import write_model
 
 from tlaverify.check.session.prove import Prover
@@ -19,8 +20,7 @@ Folder = Any
 
 SEEDS = [
     *range(3),
-    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 32)),
-    *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(32, 200)),
+    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 200 if sampling.all_cases else 32)),
 ]
 PASSED = (Status.TRUE_IN_ALL, Status.WITHIN_CONSTRAINT)
 

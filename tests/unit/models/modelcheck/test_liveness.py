@@ -142,7 +142,7 @@ def test_a_lasso_in_the_first_states_of_an_infinite_model(explore: Explore) -> N
     assert (answers["Far"].status, answers["Moves"].status) == (Status.VIOLATED, Status.TRUE_SO_FAR)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("more", "configuration", "name", "words"),
     [

@@ -13,6 +13,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from sampling import sample
 
 from tlaverify.check.session.find_model import find_model
 from tlaverify.check.session.workspace import Workspace
@@ -134,7 +135,8 @@ def results(model: TlcModel, checker: ModelChecker) -> list[object]:
 
 
 @pytest.mark.parametrize(
-    "seed", [*range(10), *(pytest.param(seed, marks=pytest.mark.drill) for seed in range(10, 100))]
+    "seed",
+    [*range(10), *(pytest.param(seed, marks=pytest.mark.slow) for seed in sample(range(10, 100), every=9))],
 )
 def test_all_methods_give_the_same_results(tmp_path: Path, seed: int) -> None:
     model = random_model(tmp_path, seed)

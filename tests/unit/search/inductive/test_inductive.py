@@ -421,7 +421,7 @@ def test_the_false_twin_of_a_protocol_has_a_counterexample(
     assert "counterexample" in open_cells(asked(capsys, *words)).values()
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(("files", "invariants", "change", "twin"), PROTOCOLS)
 def test_protocols(
     capsys: Capture,

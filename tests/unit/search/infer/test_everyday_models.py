@@ -59,15 +59,15 @@ def replace_in(file: str, old: str, new: str) -> None:
     ("module", "name", "needed"),
     [
         ("Relay", "TypeOK", "q = <<>>"),
-        pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.drill),
-        pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.drill),
+        pytest.param("Lookup", "TypeOK", '"blank"', marks=pytest.mark.slow),
+        pytest.param("Shelf", "StillThere", "mark", marks=pytest.mark.slow),
         ("Calls", "Alone", 'stack[p][1].pc = "work"'),
-        pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.drill),
+        pytest.param("Plain2", "Right", "defaultInitValue", marks=pytest.mark.slow),
         ("Boxes", "Rest", "0 < Size"),
         ("Newest", "TypeOK", "CHOOSE"),
         ("Turnstile", "NeverStuck", "Proc # {}"),
-        pytest.param("Pool", "NotOvercommitted", "Used(Tenants) = Pages", marks=pytest.mark.drill),
-        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.drill),
+        pytest.param("Pool", "NotOvercommitted", "Used(Tenants) = Pages", marks=pytest.mark.slow),
+        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", marks=pytest.mark.slow),
         ("Unrelated", "Alone", "busy"),
     ],
 )
@@ -106,7 +106,7 @@ def test_its_false_twin_is_violated(
     assert "violated" in {c["status"] for c in twin["checks"]}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.CaptureFixture[str]) -> None:
     names = ("TypeOK", "AtMostOnce", "NoPhantomCharge", "NothingLost")
     found = infer(
@@ -120,13 +120,13 @@ def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.Ca
     assert run(["all", "Proof.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("module", ["Fencing", "RWLock"])
 def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: str) -> None:
     assert set(statuses(infer(capsys, module)).values()) == {"proved"}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
     """The run is cancelled as soon as the search for the first invariant becomes long."""
     token = api.Cancellation()
@@ -190,7 +190,7 @@ def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixtur
     assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "invariants"),
     [

@@ -106,7 +106,7 @@ def answer(folder: Path, text: str, constants: str, budget: float = 1.0, jobs: i
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", [pytest.param(n, marks=pytest.mark.drill) if n == "stamps" else n for n in MODELS]
+    "name", [pytest.param(n, marks=pytest.mark.slow) if n == "stamps" else n for n in MODELS]
 )
 def test_the_invariant_is_proved_for_every_size(name: str, tmp_path: Path) -> None:
     text, constants, _ = MODELS[name]
@@ -135,7 +135,7 @@ def test_a_violation_with_larger_constants_is_reported_with_them(tmp_path: Path)
     assert isinstance(resets, int) and resets >= 6
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_proof_does_not_depend_on_the_number_of_jobs(tmp_path: Path) -> None:
     text, constants, _ = MODELS["votes"]
     one, two = (answer(tmp_path, text, constants, jobs=jobs).attempt for jobs in (1, 2))

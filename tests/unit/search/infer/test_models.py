@@ -121,16 +121,16 @@ def test_a_named_property_needs_no_configuration(
         ("Switch", "Slow", "false", []),
         ("Seats", "Few", "proved", []),
         ("Token", "Known", "proved", ["Inv"]),
-        pytest.param("Gossip", "ByFriends", "proved", None, marks=pytest.mark.drill),
-        pytest.param("Pipes", "ByPipe", "proved", None, marks=pytest.mark.drill),
+        pytest.param("Gossip", "ByFriends", "proved", None, marks=pytest.mark.slow),
+        pytest.param("Pipes", "ByPipe", "proved", None, marks=pytest.mark.slow),
         ("Swing", "High", "proved", None),
         ("Gear", "Small", "proved", None),
         ("Hoist", "Above", "proved", []),
         ("Post", "OneKey", "proved", None),
-        pytest.param("Ballots", "Everybody", "proved", None, marks=pytest.mark.drill),
-        pytest.param("Marks", "Counted", "proved", ["SoFar"], marks=pytest.mark.drill),
+        pytest.param("Ballots", "Everybody", "proved", None, marks=pytest.mark.slow),
+        pytest.param("Marks", "Counted", "proved", ["SoFar"], marks=pytest.mark.slow),
         ("Echo", "Silent", "proved", None),
-        pytest.param("Errand", "Signed", "proved", [], marks=pytest.mark.drill),
+        pytest.param("Errand", "Signed", "proved", [], marks=pytest.mark.slow),
         ("Lamp", "OnOrOff", "proved", []),
         ("Clock", "Shown", "proved", []),
         ("Visits", "Counted", "proved", []),
@@ -159,7 +159,7 @@ def test_an_assumption_about_a_number_leads_to_the_proof(
     assert "closed" in found["lemmas"][0]["formula"]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_what_no_solver_understands_is_inductive_in_instances(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -278,7 +278,7 @@ def test_what_the_configuration_chooses_is_assumed_if_the_property_needs_it(
     assert {"name": "Switch.cfg", "formula": "Careful = TRUE"} in found["assumptions"]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_variable_without_a_type(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """No set that can be written down has all values of tower; the proof needs none."""
     text = """---- MODULE Tower ----

@@ -10,14 +10,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import sampling
 
 from tlaverify.frontends.cli.start import run
 
 MODELS = Path(__file__).parents[3] / "data" / "open"
 TWINS = tomllib.loads((MODELS / "twins.toml").read_text(encoding="utf-8"))
 Capture = pytest.CaptureFixture[str]
-COSTLY = {"Payments"}
-"""Its search takes as long as ten of the others."""
 CHEAPEST = {"Backoff", "Feed", "Routes", "Shipper"}
 
 ORBIT = r"""---- MODULE Orbit ----
@@ -40,9 +39,9 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def list_models(slow: Container[str]) -> list[Any]:
-    """All models.  CI runs the ``slow`` ones, and the others are drills."""
-    return [pytest.param(m, marks=pytest.mark.slow if m in slow else pytest.mark.drill) for m in TWINS]
+def list_models(in_ci: Container[str]) -> list[Any]:
+    """These models, or all of them with ``--all-cases``."""
+    return [pytest.param(m, marks=pytest.mark.slow) for m in TWINS if m in in_ci or sampling.all_cases]
 
 
 def edit(module: str, old: str, new: str, suffix: str = "tla") -> None:
@@ -68,13 +67,13 @@ def test_the_written_proof_is_accepted(capsys: Capture, module: str) -> None:
     assert run(["check", "Proof.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.parametrize("module", list_models(CHEAPEST))
+@pytest.mark.parametrize("module", list_models(CHEAPEST | {"Payments"}))
 def test_the_spelling_does_not_matter(capsys: Capture, module: str) -> None:
     edit(module, *TWINS[module]["respelled"])
     assert infer(capsys, module)[0] == 0
 
 
-@pytest.mark.parametrize("module", list_models(TWINS.keys() - COSTLY))
+@pytest.mark.parametrize("module", list_models(TWINS))
 def test_the_model_is_proved_within_the_budget_of_its_twin(capsys: Capture, module: str) -> None:
     assert infer(capsys, module, "--budget", str(TWINS[module]["budget"]))[0] == 0
 
@@ -89,7 +88,7 @@ def test_a_twin_is_false(module: str) -> None:
     assert run(["check", f"{module}.cfg", "--fail-fast", "--jobs", "1"]) == 10
 
 
-@pytest.mark.parametrize("module", list_models(TWINS.keys() - COSTLY))
+@pytest.mark.parametrize("module", list_models(TWINS))
 def test_a_false_twin_is_not_proved(capsys: Capture, module: str) -> None:
     """Most of these bugs need larger constants than the model has, so the search has to meet them."""
     edit(module, *TWINS[module]["bug"])
@@ -165,7 +164,7 @@ def test_an_open_check_is_a_place_to_continue(capsys: Capture) -> None:
     assert infer(capsys, "CreditsProof_Inv", "--config", "Credits.cfg", "--hint", lemma)[0] == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_prove_uses_the_same_sources_without_a_configuration() -> None:
     Path("Spool.cfg").unlink()
     edit("Spool", "EXTENDS Integers", "EXTENDS TLAPS, Integers")
@@ -174,12 +173,12 @@ def test_prove_uses_the_same_sources_without_a_configuration() -> None:
     assert run(["check", "Spool.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_costly_model_is_searched_in_a_smaller_instance() -> None:
     assert run(["infer", "Rebalance.tla", "--property", "Inv", "--jobs", "1"]) == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "code"),
     [
@@ -192,7 +191,7 @@ def test_the_twins_of_an_explored_model(capsys: Capture, old: str, new: str, cod
     assert infer(capsys, "Deadlocks", "--budget", "0.01")[0] == code
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "code"),
     [

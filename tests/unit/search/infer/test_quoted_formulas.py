@@ -50,7 +50,7 @@ def test_an_assumption_without_a_name_is_cited(shape: str) -> None:
     assert run(["check", "M.tla", "--jobs", "1"]) == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["Hanging", "OpenEnded", "Labelled"])
 def test_a_property_is_proved_for_all_sizes(name: str) -> None:
     Path("M.tla").write_text(COUNTDOWN, encoding="utf-8")

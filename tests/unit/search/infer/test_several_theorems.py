@@ -41,7 +41,7 @@ def written(checks: str, *flags: str, code: int = 0) -> str:
     return PROOF.read_text(encoding="utf-8")
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_theorem_is_added_although_one_of_its_local_names_is_taken() -> None:
     PROOF.write_text(written("INVARIANT A").replace("THEOREM", "Pending == 1\nTHEOREM"), encoding="utf-8")
     assert "THEOREM LiveHolds" in written("INVARIANT A PROPERTY Live")

@@ -57,7 +57,7 @@ def infer(text: str, tmp_path: Path) -> int:
     )
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_majorities_of_any_set_overlap(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -94,7 +94,7 @@ def test_short_clauses_that_are_inductive_are_found() -> None:
     assert all(found.check(oracle) is Consecution.HOLDS for oracle in synthesis.oracles)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_state_that_no_short_clause_excludes_counts_as_reachable() -> None:
     problem = read_problem(load_module(PROTOCOLS / "RaftElection.tla").main, "ElectionSafety")
     synthesis = Synthesis(problem, STRATEGIES["short-clauses"])

@@ -24,7 +24,7 @@ LONG = {
     "constants/Reuse2",
     "constants/Tally",
 }
-CASES = [pytest.param(*row, id=row[0], marks=[pytest.mark.drill] if row[0] in LONG else []) for row in ROWS]
+CASES = [pytest.param(*row, id=row[0], marks=[pytest.mark.slow] if row[0] in LONG else []) for row in ROWS]
 
 
 @pytest.mark.parametrize(("module", "name", "results", "assumed"), CASES)

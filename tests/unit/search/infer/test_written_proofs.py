@@ -71,7 +71,7 @@ def test_the_gate_notices_a_change_of_the_specification() -> None:
     assert run(["ledger", "check", "--strict", "--jobs", "1"]) != 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_steps_keep_their_citations_if_the_name_of_their_theorem_is_taken() -> None:
     parking = r"""---- MODULE M ----
 EXTENDS Integers, FiniteSets

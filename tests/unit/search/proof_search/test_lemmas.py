@@ -7,6 +7,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from sampling import sample
 from test_strategies import found
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -25,26 +26,29 @@ def alone(module: str, name: str, folder: Path) -> Path:
 
 @pytest.mark.parametrize(
     ("module", "name", "words"),
-    [
-        ("Ballots", "Safe", "GeneralNatInduction"),
-        ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
-        ("Ballots", "Paid", r"<1>1. \A k \in Nat : 2 * k <= Fee(k)"),
-        ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
-        ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
-        ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
-        ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> (heat > 2)"),
-        ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
-        ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
-        ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),
-        ("Words", "Spelled", "BY <1>1, FS_WFInduction"),
-        ("Scribe", "Written", r"\A u \in Words(Left) : u \in Seq(Letter)"),
-        ("Seats", "Traded", r"<1>1. Trade(a, b) \in Moves"),
-        ("Seats", "Twice", r"[x \in Seat |-> m[n[x]]]"),
-        ("Seats", "Stay", "DEFINE s == <<a>>"),
-        ("Seats", "Outside", r"{x \in S : x \notin x}"),
-    ],
+    sample(
+        [
+            ("Ballots", "Safe", "GeneralNatInduction"),
+            ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
+            ("Ballots", "Paid", r"<1>1. \A k \in Nat : 2 * k <= Fee(k)"),
+            ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
+            ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
+            ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
+            ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> (heat > 2)"),
+            ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
+            ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
+            ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),
+            ("Words", "Spelled", "BY <1>1, FS_WFInduction"),
+            ("Scribe", "Written", r"\A u \in Words(Left) : u \in Seq(Letter)"),
+            ("Seats", "Traded", r"<1>1. Trade(a, b) \in Moves"),
+            ("Seats", "Twice", r"[x \in Seat |-> m[n[x]]]"),
+            ("Seats", "Stay", "DEFINE s == <<a>>"),
+            ("Seats", "Outside", r"{x \in S : x \notin x}"),
+        ],
+        every=4,
+    ),
 )
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert proved and words in proof, proof

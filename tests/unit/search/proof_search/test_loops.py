@@ -48,7 +48,7 @@ THEOREM False == Leaky => []Kept
 
 
 @pytest.mark.parametrize("text", [LOOP, BANK], ids=["loop", "bank"])
-@pytest.mark.parametrize("name", [pytest.param("Fine", marks=pytest.mark.drill), "False"])
+@pytest.mark.parametrize("name", [pytest.param("Fine", marks=pytest.mark.slow), "False"])
 def test_a_lemma_is_found_where_there_is_one(
     text: str, name: str, tmp_path: Path, answers: SqliteCache
 ) -> None:

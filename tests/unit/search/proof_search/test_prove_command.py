@@ -48,7 +48,7 @@ def verify(loaded: str, path: Path, *words: str) -> subprocess.CompletedProcess[
     )  # fmt: skip
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns", "--write", "--json")
     output = {p["theorem"]: p for p in json.loads(said.stdout)["proofs"]}
@@ -135,7 +135,7 @@ THEOREM Long == \A s \in Seq(Int) : Len(Turned(s)) = Len(s)
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_rules_of_induction_are_added_to_extends(loaded: str, tmp_path: Path, answers: SqliteCache) -> None:
     path = tmp_path / "Counted.tla"
     path.write_text(COUNTED, encoding="utf-8")

@@ -39,7 +39,7 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 pytestmark = pytest.mark.slow
 
 BUDGET = float(os.environ.get("TLAVERIFY_SEARCH_BUDGET", "8"))
-"""Nominal seconds for a theorem; ``make soundness`` gives them 20, for what must not be proved."""
+"""Nominal seconds for a theorem; ``bench/long_tests.py`` gives them 20, for what must not be proved."""
 
 ABSTRACT = r"""---- MODULE Toggle ----
 VARIABLE on
@@ -259,7 +259,7 @@ THEOREM EveryThough == Moving /\ (\E p \in Pad : WF_at(Move(p))) => \A p \in Pad
         ("Flies", True),
         ("FliesThough", False),
         ("Every", True),
-        pytest.param("Leads", True, marks=pytest.mark.drill),
+        pytest.param("Leads", True, marks=pytest.mark.slow),
         ("EveryThough", False),
     ],
 )
@@ -301,11 +301,11 @@ def test_it_is_always_some_process_that_leads_on(
 @pytest.mark.parametrize(
     ("name", "rule", "true"),
     [
-        pytest.param("Double", "NatInduction", True, marks=pytest.mark.drill),
+        pytest.param("Double", "NatInduction", True, marks=pytest.mark.slow),
         ("Triple", "NatInduction", False),
-        pytest.param("Max", "FS_Induction", True, marks=pytest.mark.drill),
+        pytest.param("Max", "FS_Induction", True, marks=pytest.mark.slow),
         ("MaxOfAny", "FS_Induction", False),
-        pytest.param("Natural", "DEF Sum", True, marks=pytest.mark.drill),
+        pytest.param("Natural", "DEF Sum", True, marks=pytest.mark.slow),
     ],
 )
 def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: SqliteCache) -> None:
@@ -319,9 +319,9 @@ def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: Sq
 @pytest.mark.parametrize(
     ("name", "true"),
     [
-        pytest.param("OneMore", True, marks=pytest.mark.drill),
+        pytest.param("OneMore", True, marks=pytest.mark.slow),
         ("SomeMore", False),
-        pytest.param("Records", True, marks=pytest.mark.drill),
+        pytest.param("Records", True, marks=pytest.mark.slow),
     ],
 )
 def test_sets_are_finite_by_what_they_are_made_of(
@@ -490,11 +490,11 @@ THEOREM Never == v' \in Nat /\ v' > 2 => \A a, b, c \in Nat \ {0} : a^v + b^v # 
 @pytest.mark.parametrize(
     ("name", "true"),
     [
-        pytest.param("NoneCovers", True, marks=pytest.mark.drill),
+        pytest.param("NoneCovers", True, marks=pytest.mark.slow),
         ("SomeCovers", False),
-        pytest.param("Composed", True, marks=pytest.mark.drill),
+        pytest.param("Composed", True, marks=pytest.mark.slow),
         ("Reversed", False),
-        pytest.param("Later", True, marks=pytest.mark.drill),
+        pytest.param("Later", True, marks=pytest.mark.slow),
         ("Never", False),
     ],
 )

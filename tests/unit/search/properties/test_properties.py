@@ -171,7 +171,7 @@ CLASSICS = {
 """For each module: its property, a fairness condition with its replacement in the mutant, and the advice."""
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CLASSICS)
 def test_the_classics_are_proved(ask: Ask, name: str) -> None:
     assert ask(f"{name}.tla")["exit"] == 0
@@ -198,8 +198,8 @@ def prove(module: str, name: str, folder: Path) -> FoundProof:
     ("module", "name"),
     [
         ("Ring", "Turn"),
-        pytest.param("Ring", "EachTurn", marks=pytest.mark.drill),
-        pytest.param("Rounds", "EachEnds", marks=pytest.mark.drill),
+        pytest.param("Ring", "EachTurn", marks=pytest.mark.slow),
+        pytest.param("Rounds", "EachEnds", marks=pytest.mark.slow),
     ],
 )
 def test_prove_finds_rankings_too(module: str, name: str, tmp_path: Path) -> None:
@@ -276,9 +276,9 @@ def test_an_action_may_filter_a_queue(ask: Ask) -> None:
 @pytest.mark.parametrize(
     ("model", "component"),
     [
-        pytest.param("Turns", "advances: turn", marks=pytest.mark.drill),
+        pytest.param("Turns", "advances: turn", marks=pytest.mark.slow),
         ("Spin", "holds throughout: \\E q \\in Proc"),
-        pytest.param("Pipeline", "m <= ", marks=pytest.mark.drill),
+        pytest.param("Pipeline", "m <= ", marks=pytest.mark.slow),
     ],
 )
 def test_rankings_for_listed_processes_for_some_process_and_along_a_line(
@@ -302,7 +302,7 @@ def test_the_false_twins_of_these_rankings_are_violated(ask: Ask, model: str, ol
     assert ask(f"{model}.tla")["Progress"]["status"] == "violated"
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_named_cases_of_an_action_get_rows_of_their_own(ask: Ask) -> None:
     change("Minutes.tla", "Next ==", "Old ==")
     cases = "Count == minute < N /\\ Old\nCarry == minute = N /\\ Old\n"

@@ -126,7 +126,7 @@ def test_a_comment_goes_with_its_lemma_unless_a_person_has_changed_it(more: str,
     assert ("for Go" in editor.apply(editor.rename_in_comments({"Go": "Run"}))) == stays
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_overlapping_lemmas_shrink_to_those_of_the_textbook(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -88,7 +88,7 @@ def test_one_module_has_a_theorem_for_each_check_and_its_own_recipe(verify: Veri
     assert generated.read_text() == text
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_generated_proof_of_liveness_is_found_anew(verify: Verify, tmp_path: Path) -> None:
     spec = tmp_path / "Phases.tla"
     spec.write_text(
@@ -113,7 +113,7 @@ def test_a_wider_type_keeps_the_types_that_other_theorems_need(verify: Verify, g
     assert '"gone", "idle"}] /\\ free \\in BOOLEAN' in generated.read_text()
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify, generated: Path) -> None:
     spec, configuration = generated.with_name("Lock.tla"), generated.with_name("Lock.cfg")
     edit(generated, ("LEMMA Inductive", "\\* Reviewed.\nLEMMA Inductive"))
@@ -155,7 +155,7 @@ def test_a_false_theorem_stays_even_if_its_check_is_given_up(verify: Verify, gen
     assert generated.read_text() == before
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_new_variable_gets_its_type(verify: Verify, generated: Path) -> None:
     edit(
         generated.with_name("Lock.tla"),
@@ -185,7 +185,7 @@ def test_prove_keeps_a_failing_structured_proof_as_a_comment(verify: Verify, tmp
     assert steps in file.read_text() and verify("all").returncode == 0
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_kill_9_at_any_system_call_of_the_write_loses_nothing(verify: Verify, tmp_path: Path) -> None:
     """The process kills itself at each audited operation on the module's folder, one after the other."""
     file = write_lock(tmp_path, CANCEL)

@@ -63,7 +63,7 @@ def test_the_same_verdicts_and_cache_rules(
     assert all(a.cached for a in warm.results[0].attempts if a.outcome is not None)
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_worker_is_killed_midway(cluster: Cluster, obligation: Make, options: Settings) -> None:
     first, _ = cluster.worker("--no-nanny"), cluster.worker("--no-nanny")
     goals = [TRUE if n % 3 else OPEN for n in range(24)]
@@ -110,7 +110,7 @@ def test_a_refusal_runs_nothing() -> None:
     assert refused.versions == versions()
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_no_worker_and_no_scheduler(cluster: Cluster, obligation: Make, options: Settings) -> None:
     with pytest.raises(ClusterProblem, match="no workers"):
         run([obligation(TRUE)], options(cluster=cluster.address))
@@ -133,7 +133,7 @@ def verdicts(done: subprocess.CompletedProcess[str]) -> list[tuple[str, str, str
     return [(o["id"], o["verdict"], o["solver"]) for t in theorems for o in t["obligations"]]
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_a_run_on_a_cluster_has_the_local_verdicts(cluster: Cluster, tmp_path: Path) -> None:
     cluster.worker("--no-nanny")
     folder = ROOT / "tests/data/cli"
@@ -151,7 +151,7 @@ def test_a_run_on_a_cluster_has_the_local_verdicts(cluster: Cluster, tmp_path: P
     assert gone.stderr.count("\n") <= 3
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_models_are_answered_on_a_cluster(cluster: Cluster) -> None:
     cluster.worker("--no-nanny")
     words = ("infer", "Lift.tla", "Blink.tla", "--json", "--cluster", cluster.address)

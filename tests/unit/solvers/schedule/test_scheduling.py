@@ -94,7 +94,7 @@ THEOREM D == \\A S, T : S \\cap T \\subseteq S \\cup T
 """
 
 
-@pytest.mark.drill
+@pytest.mark.slow
 def test_the_longest_of_the_last_run_first(tmp_path: Path) -> None:
     (tmp_path / "Order.tla").write_text(MODULE, encoding="utf-8")
 
