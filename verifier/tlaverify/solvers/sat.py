@@ -1,0 +1,89 @@
+"""Incremental SAT solving over one growing circuit (ADR 028).
+
+Source: G. Audemard, J.-M. Lagniez and L. Simon, "Improving Glucose for incremental SAT solving with
+assumptions", SAT 2013.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import TRUE, Assignment, Circuit, Lit
+from tlaverify.kernel.meter import Operation, charge
+
+_MAX_CONFLICTS: Final = 5_000
+"""The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
+_MAX_CALLS: Final = 6
+"""The number of calls after which a query counts as unknown.  One hard query must not use up the budget."""
+
+
+class SatSolver:
+    """Searches for models of a circuit in which the literals ``asserted`` are true.
+
+    conflicts  the budget for hard queries, which CaDiCaL gets.  It cannot be interrupted, so it must run in a
+               worker process.  By default, Glucose answers many easy queries.
+    """
+
+    def __init__(self, circuit: Circuit, asserted: Iterable[Lit], conflicts: int | None = None) -> None:
+        from pysat.solvers import Cadical195, Glucose4  # imported late: many proofs need no SAT solver
+
+        self._circuit: Final = circuit
+        self._solver: Final = Glucose4([[TRUE]]) if conflicts is None else Cadical195([[TRUE]])
+        self._conflicts: Final = conflicts
+        self._defined: Final = {TRUE}
+        self._propagations = 0
+        for literal in asserted:
+            self.require(literal)
+
+    def require(self, *clause: Lit) -> None:
+        """Require one of these literals to be true in all further models."""
+        self._solver.add_clause(clause)
+        self._define(clause)
+
+    def _define(self, lits: Iterable[Lit]) -> None:
+        add, todo = self._solver.add_clause, list(map(abs, lits))
+        while todo:  # the Tseitin encoding of the gates that are new
+            node = todo.pop()
+            if node not in self._defined and (parts := self._circuit.parts(node)) is not None:
+                self._defined.add(node)
+                add([node, *[-p for p in parts]])
+                for part in parts:
+                    add((-node, part))
+                todo.extend(map(abs, parts))
+
+    def is_satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool | None:
+        """Whether the circuit has a model in which the assumed literals are true; None if it gave up.
+
+        sparse  prefer models with few true inputs, which are states with small sets and numbers.
+        """
+        assumed = list(assumed)
+        self._define(assumed)
+        if self._conflicts is not None:
+            self._solver.conf_budget(self._conflicts)
+            answer = self._solver.solve_limited(assumed)
+            return None if answer is None else bool(answer)
+        if sparse:
+            self._solver.set_phases([-i for i in self._circuit.inputs])
+        for _ in range(_MAX_CALLS):
+            self._solver.conf_budget(_MAX_CONFLICTS)
+            # without expect_interrupt, the library replaces Python's handler of SIGINT
+            answer = self._solver.solve_limited(assumed, expect_interrupt=True)
+            before, self._propagations = self._propagations, self._solver.accum_stats()["propagations"]
+            # Each call also resets the phases and reads the model, which visits every gate.
+            charge(Operation.SAT_PROPAGATION, self._propagations - before + len(self._defined))
+            if answer is not None:
+                return bool(answer)
+        return None
+
+    def read_last_model(self) -> frozenset[Lit]:
+        """The true inputs of the model that was found last."""
+        model = self._solver.get_model()
+        return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
+
+    def read_assignment(self) -> Assignment:
+        return Assignment(self._circuit, self.read_last_model())
+
+    def read_core(self) -> frozenset[Lit]:
+        """The unsat core of the last query, which must have been unsatisfiable."""
+        return frozenset(self._solver.get_core() or ())
