@@ -22,7 +22,8 @@ from tlaverify.check.session.confirm import confirmed_run, disagreeing
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import Run
-from tlaverify.check.session.run import Observer, run_project, usage_problems
+from tlaverify.check.session.run import Observer, run_project
+from tlaverify.check.session.usage import usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import word

@@ -1,10 +1,11 @@
-"""Measure and limit the memory of a process, on each platform."""
+"""Measure and limit the resources of a process, on each platform."""
 
 from __future__ import annotations
 
 import contextlib
 import sys
 from functools import lru_cache
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -26,6 +27,17 @@ def resident(pid: int) -> int | None:
         return _process(pid).memory_info().rss >> 20
     except (psutil.Error, OSError):
         return None
+
+
+def cpu_seconds(pid: int) -> float:
+    """The CPU time of process ``pid`` and of its finished children; infinite if it cannot be determined."""
+    import psutil
+
+    try:
+        times = _process(pid).cpu_times()
+    except (psutil.Error, OSError):
+        return inf
+    return times.user + times.system + times.children_user + times.children_system
 
 
 @lru_cache(64)

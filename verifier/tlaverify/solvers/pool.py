@@ -8,6 +8,7 @@ worker concerned; the job then decides whether another worker gets it.
 from __future__ import annotations
 
 import contextlib
+import itertools
 import multiprocessing
 import os
 import pickle
@@ -21,7 +22,7 @@ from collections.abc import Iterable, Iterator
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final, Protocol
 
-from tlaverify.kernel.memory import resident
+from tlaverify.kernel.memory import cpu_seconds, resident
 from tlaverify.kernel.verdict import Cause
 from tlaverify.solvers.worker import Done, Event, Failed, serve
 
@@ -35,6 +36,12 @@ _POLL_INTERVAL_S: Final = 0.25
 
 _MAX_WARM_WORKER_WAIT_S: Final = 0.03
 """Seconds to wait for a busy, warm worker before starting a cold one, which must load its libraries."""
+
+_SHORT_RUN_S: Final = 0.8
+"""A run gets no second worker until the first has used so many CPU seconds, or waited so long for one job.
+
+Starting a worker costs as much as ten small queries.
+"""
 
 
 class Death:
@@ -192,7 +199,7 @@ class Pool:
         self._jobs = jobs
         self._memory = memory
         self._workers: list[_Worker] = []
-        self._started = 0
+        self._numbers = itertools.count(1)
         self._looked = 0.0
         self.restarts = 0
 
@@ -210,13 +217,17 @@ class Pool:
     def split(self) -> Pool:
         """A new pool of one worker.  It takes over an idle worker of this pool if there is one."""
         other = Pool(self._factory, None, 1, self._memory)
-        other._settings = self._settings
-        worker = self._idle()
-        if worker is not None:
-            self._workers.remove(worker)
-            other._workers.append(worker)
-            other._started = worker.number
+        other._settings, other._numbers = self._settings, self._numbers
+        other.take_worker(self)
         return other
+
+    def take_worker(self, other: Pool) -> bool:
+        """If this pool has no worker, take an idle one from its ``split``.  Returns whether it did."""
+        if self._workers or other._numbers is not self._numbers or (worker := other._idle()) is None:
+            return False
+        other._workers.remove(worker)
+        self._workers.append(worker)
+        return True
 
     def start(self, most: int) -> None:
         """Start workers in advance, until there are ``most``."""
@@ -274,11 +285,15 @@ class Pool:
         if worker is not None and worker.given:
             return False
         began = max((w.given for w in self._workers if w.job is not None), default=0.0)
-        return time.monotonic() < began + _MAX_WARM_WORKER_WAIT_S
+        waited = time.monotonic() - began
+        if waited < _MAX_WARM_WORKER_WAIT_S:
+            return True
+        return (
+            len(self._workers) == 1 and max(waited, cpu_seconds(self._workers[0].process.pid)) < _SHORT_RUN_S
+        )
 
     def _start(self) -> _Worker:
-        self._started += 1
-        worker = _Worker(self._started, self._factory, self._settings, self._memory)
+        worker = _Worker(next(self._numbers), self._factory, self._settings, self._memory)
         self._workers.append(worker)
         return worker
 

@@ -18,6 +18,8 @@ from tlaverify.solvers.worker import Progress
 
 _HANG_TIMEOUT_S: Final = 600.0
 """Wall seconds after which Z3 counts as hanging.  Resource budgets normally stop a query much earlier."""
+_NUMBERS: Final = itertools.count(1)
+"""The numbers of contexts.  One worker may serve several ``Remote``s in turn."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,9 @@ class Contexts:
             context = self._open[request.context] = LocalContext()
         return context.execute(request.text)
 
+    def clear(self) -> None:
+        self._open.clear()
+
 
 class Remote:
     """Contexts in one worker, which is replaced after it has died."""
@@ -53,10 +58,12 @@ class Remote:
         """pool: a pool of a single worker, whose handler passes each request to ``Contexts``."""
         self.pool: Final = pool
         self.closed: Final[list[int]] = []
-        self._numbers: Final = itertools.count(1)
+        self.in_use: Final[weakref.WeakSet[SolverContext]] = weakref.WeakSet()
 
     def open(self) -> SolverContext:
-        return _RemoteContext(self, next(self._numbers))
+        context = _RemoteContext(self, next(_NUMBERS))
+        self.in_use.add(context)
+        return context
 
     def close(self) -> None:
         self.pool.close()

@@ -34,6 +34,8 @@ class _SharedContext:
     context: Z3Context
     settings: Request
     left: int
+    resets: int
+    """The library's count at the beginning.  After another reset, the settings no longer apply."""
     used: int = 0
 
 
@@ -81,13 +83,15 @@ class Z3Engine:
 
     def _outcome_shared(self, request: Request, started: float) -> Outcome:
         """The outcome of a query whose declarations and assertions are removed again after the answer."""
-        settings = replace(request, text="")
+        settings, resets = replace(request, text=""), self._library.resets
         try:
             shared = self._shared
-            if shared is None or shared.settings != settings or shared.left == 0:
+            if shared is None or shared.settings != settings or shared.left == 0 or shared.resets != resets:
                 self._end_sharing()
                 self._library.forget_options(request.memory)
-                shared = self._shared = _SharedContext(self._library.open(), settings, _QUERIES_PER_CONTEXT)
+                shared = self._shared = _SharedContext(
+                    self._library.open(), settings, _QUERIES_PER_CONTEXT, self._library.resets
+                )
                 shared.context.execute_silently(f"{self._prefix(request)}\n{_LOGIC}")
             shared.left -= 1
             shared.context.execute_silently("(push)")

@@ -90,6 +90,8 @@ class Z3Library:
         numbers = [ctypes.c_uint() for _ in range(4)]
         self._call["Z3_get_version"](*map(ctypes.byref, numbers))
         self.version: Final = ".".join(str(n.value) for n in numbers[:3])
+        self.resets = 0
+        """The number of calls of ``forget_options``."""
         self._thread: Final = ThreadPoolExecutor(1, "z3", _prepare_arena)
         # without an error handler, Z3 ends the process at its first error
         self._ignore: Final = _Handler(lambda _context, _code: None)
@@ -110,6 +112,7 @@ class Z3Library:
         a fresh context would still use those of the previous query, and a verdict would depend on earlier
         work.
         """
+        self.resets += 1
         self._call["Z3_global_param_reset_all"]()
         if memory:
             self._call["Z3_global_param_set"](b"memory_max_size", str(memory).encode())

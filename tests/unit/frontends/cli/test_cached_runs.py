@@ -14,8 +14,8 @@ import preloaded
 import pytest
 
 from tlaverify.check.session.project import open_project
-from tlaverify.frontends.cli.check_run import options_of
 from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.verdict import Answer, Outcome, prove, text_digest
 from tlaverify.solvers.schedule.module_cache import ModuleCache

@@ -22,9 +22,8 @@ from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.project import Project, open_project
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.results import Run
-from tlaverify.check.session.run import usage_problems
 from tlaverify.check.session.selectors import PathSelector, parse_selector
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.models.states.tlc.find import module_for
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result

@@ -45,10 +45,9 @@ class Comment(StrEnum):
     IMPOSSIBLE = "No reachable state satisfies all these facts."
 
 
-_SENTENCE: Final = re.compile(
-    "|".join(re.escape(rf"\* {c}").replace(r"\{\}", r"[\w.!-]+(?:, \w+)*") for c in Comment)
-)
+_SENTENCE: Final = "|".join(re.escape(rf"\* {c}").replace(r"\{\}", r"[\w.!-]+(?:, \w+)*") for c in Comment)
+"""This pattern is slow to compile, and few runs need it."""
 
 
 def is_generated_comment(comment: str) -> bool:
-    return _SENTENCE.fullmatch(comment) is not None
+    return re.fullmatch(_SENTENCE, comment) is not None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
 from typing import Final
@@ -18,7 +18,7 @@ from tlaverify.check.session.idle import with_idle_actions
 from tlaverify.check.session.misreading import explain_misreading
 from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.usage import usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.verdict import Unknown
@@ -42,15 +42,6 @@ class Observer:
 
     def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
         """A run found new problems, which are not in the project's original diagnostics."""
-
-
-@contextmanager
-def usage_problems() -> Iterator[None]:
-    """Report a ValueError of the scheduler as a mistake of the user."""
-    try:
-        yield
-    except ValueError as error:
-        raise UsageProblem(str(error)) from None
 
 
 def run_project(

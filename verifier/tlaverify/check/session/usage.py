@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 
 
@@ -10,3 +13,12 @@ class UsageProblem(DiagnosticError):
 
     def __init__(self, message: str, *hints: str, code: str = "usage") -> None:
         super().__init__([Diagnostic(code, message, hints=tuple(filter(None, hints)))])
+
+
+@contextmanager
+def usage_problems() -> Iterator[None]:
+    """Report a ValueError of the scheduler as a mistake of the user."""
+    try:
+        yield
+    except ValueError as error:
+        raise UsageProblem(str(error)) from None

@@ -12,6 +12,7 @@ from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.files import Files
 from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax.recover import parse_readable
 from tlaverify.language.syntax.source import source_of
 from tlaverify.models.states.tlc.project import include_folders
@@ -59,9 +60,9 @@ class Workspace:
         self._loaded.parsed = {source: node}
         return outline_of_text(node, source)
 
-    def read_library(self, name: str) -> None:
-        """Read a module of the package library in advance, so that modules that extend it load faster."""
-        deeply(lambda: load_module(name, (), self._loaded))
+    def read_library(self, name: str) -> ModuleInfo:
+        """Read a module of the package library.  Modules that extend it then load faster."""
+        return deeply(lambda: load_module(name, (), self._loaded)).main
 
     def snapshot(self, path: Path, roots: Sequence[Path] = ()) -> Snapshot:
         """The current state of the module in ``path``, with everything that it EXTENDS and INSTANCEs.

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import fields, replace
+from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.checking import check_project, check_selection, load_caches
 from tlaverify.api.documents.project import selected_ids
 from tlaverify.api.selection import select_paths
-from tlaverify.check.session import run as session
 from tlaverify.check.session.caching import Caches, user_cache_folder
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
@@ -23,12 +21,13 @@ from tlaverify.frontends.cli.flags import Flags, RunFlags
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
 from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.frontends.cli.transcripts import transcript_of
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
-from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
@@ -128,35 +127,6 @@ def run_project(
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
     """The caches according to ``settings``; None with ``--no-cache``."""
     return load_caches(settings.cache_dir, options, console.diagnostics) if settings.cache else None
-
-
-def options_of(settings: Settings, parts: bool = False) -> Options:
-    """The options for the scheduler.  For ``parts`` see ``Options``; it is set if people read the results.
-
-    A second opinion (``--confirm``) and a check of the cache (``--recheck``) are on the whole queries, so no
-    hints are used then.
-
-    Raises UsageProblem for a solver, an encoding or a portfolio that cannot be used.
-    """
-    names = {f.name for f in fields(Options)} & {f.name for f in fields(Settings)}
-    shared: dict[str, Any] = {name: getattr(settings, name) for name in names}
-    encodings = settings.encoding or None
-    shared["hints"] = settings.hints and not settings.confirm and not settings.recheck
-    options = Options(
-        **shared,
-        solvers=settings.solver,
-        encodings=encodings,
-        refuter=REFUTER,
-        parts=parts,
-        hint_files=(str(settings.ledger_folder),),
-    )
-    usual = Options()
-    if (options.solvers, options.encodings, options.portfolio) != (usual.solvers, None, usual.portfolio):
-        from tlaverify.solvers.schedule.tools import plan_of
-
-        with session.usage_problems():
-            plan_of(options)
-    return options
 
 
 def print_conclusion(

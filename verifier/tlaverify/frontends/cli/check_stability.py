@@ -27,9 +27,10 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     from tlaverify.api.documents.check import check_document
     from tlaverify.api.seeds import try_seeds
     from tlaverify.frontends.cli.check_printer import ConsoleObserver
-    from tlaverify.frontends.cli.check_run import options_of, print_conclusion
+    from tlaverify.frontends.cli.check_run import print_conclusion
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.frontends.cli.transcripts import transcript_of
     from tlaverify.report.tree import should_fold
     from tlaverify.solvers.schedule.worker_pool import WorkerPool

@@ -48,10 +48,10 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     """Explain why the selected steps are not proved."""
     from tlaverify.api.documents.explain import explain_document, explain_exit
     from tlaverify.api.explaining import explain_project
-    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
     from tlaverify.frontends.cli.shown_findings import ShownFindings
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     check_module_file(flags.tla, "--tla")

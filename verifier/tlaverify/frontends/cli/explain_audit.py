@@ -40,10 +40,11 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     from tlaverify.check.session.cited import add_cited
     from tlaverify.check.session.exits import Exit, exit_code, first_of
     from tlaverify.check.session.project import open_project
-    from tlaverify.frontends.cli.check_run import caches_of, options_of, run_project
+    from tlaverify.frontends.cli.check_run import caches_of, run_project
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.reply import reply
+    from tlaverify.frontends.cli.solver_options import options_of
 
     started = time.perf_counter()
     denied = _kinds(flags.deny)

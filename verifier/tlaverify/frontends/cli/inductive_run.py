@@ -7,20 +7,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.api.documents.inductive import inductive_document
-from tlaverify.api.documents.models import configured_checks
 from tlaverify.api.induction import InductiveResult, inductive
 from tlaverify.api.job import Job
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import require_generated, write_generated
-from tlaverify.check.session.run import usage_problems
-from tlaverify.frontends.cli.check_run import options_of
+from tlaverify.check.session.usage import usage_problems
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.reply import reply
-from tlaverify.frontends.cli.reports import write_text
 from tlaverify.frontends.cli.signals import final_exit, reporting
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.induction.table.earlier_proof import find_lost_claim
 from tlaverify.induction.table.table import InvarianceClaim, LiveCells
@@ -65,14 +62,24 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
         console.status()
     with reporting():
         console.diagnostics(result.diagnostics)
-        asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
         if console.machine:
-            reply(inductive_document(result, asked))  # it stays, even if a file cannot be written
-        document = inductive_document(result, asked, _print_and_write(result, target, flags, console))
+            reply(_describe(result, file, flags))  # it stays, even if a file cannot be written
+        written = _print_and_write(result, target, flags, console)
         if console.machine:
-            reply(document)
-        _write_reports(flags.reports or (), result, document)
+            reply(_describe(result, file, flags, written))
+        if flags.reports:
+            _write_reports(flags.reports, result, _describe(result, file, flags, written))
     return final_exit(result.exit_code, [Exit.FAILED] if result.has_counterexample else [])
+
+
+def _describe(
+    result: InductiveResult, file: Path, flags: InductiveFlags, written: str | None = None
+) -> Document:
+    from tlaverify.api.documents.inductive import inductive_document
+    from tlaverify.api.documents.models import configured_checks
+
+    asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
+    return inductive_document(result, asked, written)
 
 
 def _checked_files(
@@ -142,6 +149,7 @@ def _write_reports(files: Sequence[Path], result: InductiveResult, document: Doc
 
 
 def _write_report(file: Path, result: InductiveResult, document: Document) -> None:
+    from tlaverify.frontends.cli.reports import write_text
     from tlaverify.report.inductive.page import table_page
 
     if file.suffix.lower() == ".json":

@@ -12,12 +12,12 @@ from tlaverify.frontends.cli.traces import check_module_file
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     """Check a TLC model, and prove its properties for constants of every size."""
-    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.infer_model import answer_model, print_document
     from tlaverify.frontends.cli.infer_write import is_generated_file
     from tlaverify.frontends.cli.reports import ENDINGS, PICTURE, formats_of
+    from tlaverify.frontends.cli.solver_options import options_of
 
     if not selectors:
         raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")

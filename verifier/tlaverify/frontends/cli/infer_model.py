@@ -17,13 +17,14 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.transcript import CheckRow, CheckTable
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.render.trace_text import trace_lines
-from tlaverify.frontends.cli.check_run import caches_of, options_of
+from tlaverify.frontends.cli.check_run import caches_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_printer import Printer
 from tlaverify.frontends.cli.infer_write import prepare_proofs, proof_file, write_partial_proofs, write_proofs
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.frontends.cli.traces import write_trace
 from tlaverify.induction.question.subject import Question
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError

@@ -10,10 +10,10 @@ from tlaverify.api.documents.project import selected_ids
 from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.check.session.project import Project, SelectedModule
 from tlaverify.frontends.cli.check_printer import ConsoleObserver
-from tlaverify.frontends.cli.check_run import options_of
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.reply import asked_for
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.solvers.schedule.result import Result
 

@@ -37,10 +37,10 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.api.gate.update import Refusal, find_hints, plan_update, run_exit, write_ledgers
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import shown_path
-    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.ledger_console import FullGateObserver, gate_of
     from tlaverify.frontends.cli.reply import reply
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.frontends.cli.transcripts import transcript_of
 
     settings = gate_settings(flags)

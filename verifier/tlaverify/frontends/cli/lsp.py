@@ -19,8 +19,8 @@ def command(
     """Run the language server: verdicts, diagnostics and quick fixes in your editor (docs/editors.md)."""
     from tlaverify.check.session.caching import user_cache_folder
     from tlaverify.check.session.internal import version
-    from tlaverify.frontends.cli.check_run import options_of
     from tlaverify.frontends.cli.config import read_settings
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.frontends.lsp.lsp import Setup
     from tlaverify.frontends.lsp.serve import serve
 

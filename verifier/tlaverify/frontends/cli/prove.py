@@ -35,10 +35,11 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     """Find proofs of theorems, check them, and print them as TLA+ text."""
     from tlaverify.api.documents.prove import prove_document, prove_exit
     from tlaverify.api.proving import collect_proofs, prove_project
-    from tlaverify.frontends.cli.check_run import caches_of, options_of
+    from tlaverify.frontends.cli.check_run import caches_of
     from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     if flags.depth < 0:

@@ -41,9 +41,10 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     from tlaverify.check.proofs.edit import ModuleEditor
     from tlaverify.check.session.prove import Prover
     from tlaverify.check.session.suggestions import explain_failure
-    from tlaverify.frontends.cli.check_run import caches_of, options_of
+    from tlaverify.frontends.cli.check_run import caches_of
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.solver_options import options_of
     from tlaverify.report.document import Document, next_steps
     from tlaverify.search.proof_search.shorten import minimise_steps
 

@@ -21,10 +21,11 @@ from tlaverify.check.session.results import failing
 from tlaverify.check.session.selectors import PathSelector
 from tlaverify.check.session.transcribe import checked
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.frontends.cli.check_run import caches_of, options_of
+from tlaverify.frontends.cli.check_run import caches_of
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.reply import asked_for, reply
+from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.words import plural
 from tlaverify.language.syntax.source import read_source

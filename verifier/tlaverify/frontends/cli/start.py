@@ -10,14 +10,15 @@ from itertools import pairwise
 from pathlib import Path
 
 from tlaverify.frontends.cli.guard import run_guarded
+from tlaverify.frontends.cli.lazy_methods import defer_dataclass_methods
 from tlaverify.frontends.cli.modes import resolve_mode
-from tlaverify.frontends.cli.quick import run_quickly
 from tlaverify.kernel.deep import more_recursion, with_room_for_frames
 from tlaverify.kernel.garbage import rarely_collected
 
 
 def main() -> None:
     """Run the command line, and end the process with the exit code."""
+    defer_dataclass_methods()
     more_recursion()
     _open_streams()
     with rarely_collected():
@@ -31,6 +32,8 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str]) -> int:
+    from tlaverify.frontends.cli.quick import run_quickly
+
     arguments = _with_default_file(_with_checker(_with_current_flags(arguments)))
     code = run_quickly(arguments)
     if code is not None:

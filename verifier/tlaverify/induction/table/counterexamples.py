@@ -53,10 +53,14 @@ That is about a second, which each open cell may cost.
 class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
+    FIRST = "two elements and two numbers"
     SMALLEST = "smallest scopes"
     LARGER = "three elements and three numbers, and near reachable states"
     ALL = "all scopes"
     """Those of ``verify explain``, and the scopes that the models of solvers suggest."""
+
+
+_BOUNDS: Final = {Scopes.FIRST: QUICK[:1], Scopes.SMALLEST: QUICK, Scopes.LARGER: SCOPES[-1:]}
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,9 +157,9 @@ class CounterexampleSearch:
             self._on_search()
             if scopes is Scopes.ALL:
                 return find_counterexample(obligation, SCOPES, where=self._where)
-            bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
+            bounds = _BOUNDS[scopes]
             found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
-            if found or scopes is Scopes.SMALLEST or self._columns[key.column].action is None:
+            if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
                 return found
             target = self._formulas[key.conjunct]
             invariant = [*given, *(self._formulas[name] for name in premises), target]

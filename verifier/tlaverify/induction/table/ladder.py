@@ -45,6 +45,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
+    Sweep("first-scope", PremiseSearch.refine_in_first_scope),
+    # A cell that is still open may need an empty set, or a third element or number.
     Sweep("smallest-scopes", PremiseSearch.refine_in_smallest_scopes),
     # If the typed encoding gives up at once, the untyped one is quick, too.
     Rung("untyped", Depth.BRIEF, attempts.encode_without_types),

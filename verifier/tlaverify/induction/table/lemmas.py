@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.syntax.operators import RESERVED
 
@@ -35,12 +33,11 @@ def require_new_names(lemmas: Sequence[str], module: ModuleInfo, workspace: Work
         if not (name := split_lemma(text)[0]):
             continue
         hint = "give the lemma another name"
-        tlaps = workspace.snapshot(Path(library_modules()["TLAPS"]), ()).program
         if is_keyword(name):
             why = "is a keyword"
         elif module.scope.lookup(name) is not None:
             why, hint = "already has a meaning", f"equality is written =; for a definition, {hint}"
-        elif tlaps is not None and tlaps.main.scope.lookup(name) is not None:
+        elif workspace.read_library("TLAPS").scope.lookup(name) is not None:
             why = "is defined in module TLAPS, which the proof extends"
         elif name in seen:
             why = "is the name of an earlier lemma"

@@ -68,6 +68,10 @@ class PremiseSearch:
         if not self._do_conjuncts_mislead():
             self.prove_from_all_conjuncts()
 
+    def refine_in_first_scope(self) -> None:
+        self._refine_premises(Scopes.FIRST)
+        self.prove_open(Depth.GLANCE)
+
     def refine_in_smallest_scopes(self) -> None:
         self._refine_premises(Scopes.SMALLEST)
 

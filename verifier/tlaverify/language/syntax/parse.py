@@ -14,7 +14,6 @@ from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.blank import Blanked, blank
-from tlaverify.language.syntax.explain import explain_error
 from tlaverify.language.syntax.labels import check_labels
 from tlaverify.language.syntax.layout import NOTHING, Moved, end_lists
 from tlaverify.language.syntax.limits import check_limits
@@ -54,6 +53,8 @@ def parse_blanked(source: Source, blanked: Blanked) -> ast.Module:
             encoded, root = _tree(inserted.apply(rewritten))
     if root.has_error:
         view = Moved.of(blanked, inserted)
+        from tlaverify.language.syntax.explain import explain_error
+
         raise DiagnosticError([explain_error(source, view, encoded, root, _language())])
     try:
         with uncollected():

@@ -6,10 +6,10 @@ process computes whatever they do not deliver, and only it reports findings.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, NamedTuple, TypeVar
-from uuid import uuid4
 
 from tlaverify.models.modelcheck.parcels import Parcel, Parcels
 from tlaverify.models.modelcheck.resources import Cluster
@@ -69,7 +69,7 @@ class ClusterWorkers:
 
     def begin(self, agenda: Agenda) -> None:
         """Prepare for new ``Waves``.  Raises a ValueError if the cluster cannot be used from the start."""
-        self._series, self._agenda = uuid4().hex, agenda
+        self._series, self._agenda = os.urandom(16).hex(), agenda
         try:
             self._cluster = self._cluster or self._model.connect()
         except ValueError as problem:

@@ -124,6 +124,7 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
     def handle(message: object, progress: Progress) -> object:
         if isinstance(message, ContextRequest):
             return contexts.answer(message, progress)
+        contexts.clear()  # a worker gets a task only when none of its contexts is in use
         task = cast(Task, message)
         chosen = tools if task.plan is None else tools.under(task.plan)
         return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()

@@ -61,7 +61,16 @@ class WorkerPool:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
         if self._workers is None:
             self._workers = self._created_workers()
+        if self._remote is not None and not self._remote.in_use:
+            self._reclaim_worker(self._remote)
         return self._workers
+
+    def _reclaim_worker(self, remote: Remote) -> None:
+        """A short run needs only one worker, if that serves the contexts and the proofs in turn."""
+        from tlaverify.solvers.pool import Pool
+
+        if isinstance(self._workers, Pool) and self._workers.take_worker(remote.pool):
+            self._remote = None
 
     def open_context(self) -> SolverContext:
         """A Z3 context in a separate worker process, for use by an incremental solver.
