@@ -16,12 +16,13 @@ from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
-from tlaverify.induction.table.table import CellStatus, InductionTable, Inductiveness, LiveCells
+from tlaverify.induction.table.table import Cell, CellStatus, InductionTable, Inductiveness, LiveCells
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
+    Inductiveness.HOLDS: Exit.PROVED,
     Inductiveness.FALSE: Exit.FAILED,
     Inductiveness.NOT_INDUCTIVE: Exit.FAILED,
 }
@@ -42,8 +43,8 @@ class InductiveResult:
 
     @property
     def holds(self) -> bool:
-        """Whether every cell is proved, and the certificate confirms that the candidate is an invariant."""
-        return self.table is not None and self.table.conclusion is Inductiveness.INDUCTIVE
+        """Whether the candidate is inductive for all constants that the question is about."""
+        return self.table is not None and self.table.passes
 
     @property
     def has_counterexample(self) -> bool:
@@ -80,6 +81,10 @@ def inductive(
     cache: Path | None = None,
     proof_file: Path | None = None,
     on_cells: Callable[[LiveCells], None] = lambda _: None,
+    on_counterexample: Callable[[Cell], None] = lambda _: None,
+    fixed_constants: bool = False,
+    only: Sequence[str] = (),
+    fail_fast: bool = False,
     job: Job | None = None,
 ) -> InductiveResult:
     """Check whether the conjunction of the invariants and the lemmas is inductive.
@@ -89,7 +94,9 @@ def inductive(
     cache       a folder for results. A later call then asks only the cells that a change affects. Without
                 this folder, no file is written.
     proof_file  the path that gives the proof module, ``table.proof``, its name. The file is not written.
+                Without it, cells that hold for all constants that the module allows may stay unproved.
     on_cells    is called with the unfinished table whenever a query has ended.
+    on_counterexample  is called with each false cell as soon as it is found.
 
     The other arguments are those of ``verify inductive``.
     """
@@ -119,6 +126,11 @@ def inductive(
         status=job.report,
         on_cells=on_cells,
         prove_steps=_prove_steps,
+        fixed_constants=fixed_constants,
+        wants_proof=proof_file is not None,
+        only=(only,) if isinstance(only, str) else tuple(only),
+        fail_fast=fail_fast,
+        on_counterexample=on_counterexample,
     )
     if caches is not None:
         options = options if job.options.recheck else replace(options, cache=caches)

@@ -101,8 +101,9 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
     base, limits = space.parts[0], grounder.limits
     if grounder.has_integers and estimate_size(grounder, base) > limits.listed:
         if most is None:
-            most = limits.elements
-            grounder.cut(f"at most {most} elements in a subset of a large set")
+            most = grounder.cut_size(
+                limits.elements, f"at most {limits.elements} elements in a subset of a large set"
+            )
         return ListedSet([(_pick_inner(grounder, base), _new_membership(grounder)) for _ in range(most)])
     elements, defined = grounder.list_elements(base)
     chosen = [
@@ -135,8 +136,8 @@ def _pick_sequence(grounder: Grounder, space: Space, most: int | None) -> Symbol
             return known
         most = known
     if most is None:
-        most = grounder.limits.length
-        grounder.cut(f"sequences of at most {most} elements")
+        length = grounder.limits.length
+        most = grounder.cut_size(length, f"sequences of at most {length} elements")
     there = [TRUE]
     for _ in range(most):
         there.append(grounder.circuit.and_((there[-1], _new_membership(grounder))))

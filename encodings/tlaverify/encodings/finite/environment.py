@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term
 from tlaverify.models.evaluate.library import NATIVE
 
 PRIME: Final = 1
-"""The bit of ``Reads.mask`` for a term that reads the next state."""
+"""The bit of ``TermReads.mask`` for a term that reads the next state."""
 _STEP_OPERATORS: Final = ("'", "UNCHANGED", "[]_", "<<>>_")
 
 
@@ -30,7 +30,7 @@ class SymbolicFrame:
     """A state, with the state that primes refer to.  A variable keeps its value once it has been read.
 
     is_open  whether reading a variable without a value raises Unassigned.  Otherwise it is undefined.
-    views    the results of ``Dependencies.view``, by mask.
+    views    the results of ``TermDependencies.view``, by mask.
     """
 
     state: dict[Symbol, Symbolic]
@@ -60,7 +60,7 @@ Env = dict[Symbol, "Symbolic | SymbolicThunk"]
 
 
 @dataclass(eq=False, slots=True)
-class Reads:
+class TermReads:
     """What a term depends on, also through definitions.  Equal terms have the same object.
 
     mask     a bit for each state variable, and ``PRIME``.
@@ -73,26 +73,26 @@ class Reads:
     chooses: bool = False
 
 
-class Dependencies:
+class TermDependencies:
     """Computes the keys under which a grounder caches its results."""
 
     def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
         self._definitions: Final = definitions
         self._bits: Final[dict[Symbol, int]] = {}
-        self._by_term: Final[dict[Term, Reads]] = {}
-        self._by_identity: Final[dict[int, tuple[Reads, Term]]] = {}
-        self._by_symbol: Final[dict[Symbol, Reads]] = {}
+        self._by_term: Final[dict[Term, TermReads]] = {}
+        self._by_identity: Final[dict[int, tuple[TermReads, Term]]] = {}
+        self._by_symbol: Final[dict[Symbol, TermReads]] = {}
         self._views: Final[dict[Hashable, int]] = {}
 
     def bit_of(self, variable: Symbol) -> int:
         return self._bits.setdefault(variable, 2 << len(self._bits))
 
-    def of(self, term: Term) -> Reads:
+    def of(self, term: Term) -> TermReads:
         known = self._by_identity.get(id(term))  # comparing terms is slow
         if known is not None:
             return known[0]
         if (reads := self._by_term.get(term)) is None:
-            reads = self._by_term[term] = Reads(tuple(term.free))
+            reads = self._by_term[term] = TermReads(tuple(term.free))
             below = list(map(self.of, children(term)))
             if (called := self._add_own(reads, term)) is not None:
                 below.append(self._of_definition(called))
@@ -103,9 +103,9 @@ class Dependencies:
         self._by_identity[id(term)] = reads, term
         return reads
 
-    def _of_definition(self, symbol: Symbol) -> Reads:
+    def _of_definition(self, symbol: Symbol) -> TermReads:
         if symbol not in self._by_symbol:
-            reads = self._by_symbol[symbol] = Reads(())
+            reads = self._by_symbol[symbol] = TermReads(())
             reached = [symbol]
             for defined in reached:  # grows during the iteration, and copes with recursion
                 for term in subterms(self._definitions[defined].body):
@@ -113,7 +113,7 @@ class Dependencies:
                         reached.append(called)
         return self._by_symbol[symbol]
 
-    def _add_own(self, reads: Reads, term: Term) -> Symbol | None:
+    def _add_own(self, reads: TermReads, term: Term) -> Symbol | None:
         """Add what the outermost operator reads.  Returns it if it has a definition to follow."""
         if isinstance(term, Bind) and term.binder is Binder.CHOOSE:
             reads.chooses = True

@@ -13,11 +13,11 @@ from tlaverify.encodings.finite.circuit import Circuit, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, Combine
 from tlaverify.encodings.finite.construct import construct, count_elements, lift, unite
 from tlaverify.encodings.finite.environment import (
-    Dependencies,
     Env,
     SymbolicClosure,
     SymbolicFrame,
     SymbolicThunk,
+    TermDependencies,
     Unassigned,
 )
 from tlaverify.encodings.finite.formulas import RULES
@@ -69,6 +69,10 @@ _BINDERS: Final = {
 _COMPUTED: Final = frozenset((*NATIVE, *SET_FOLDS, *SEQUENCE_FOLDS))
 
 
+GENERATED: Final = "Gen"
+"""The beginning of the cuts that the user has asked for."""
+
+
 class Precision(Enum):
     """How closely the circuit follows TLA+."""
 
@@ -107,6 +111,7 @@ class Grounder:
     steps         the largest number of formulas; beyond it, the obligation counts as too large.
     everything    the range of unbounded quantifiers.
     cuts          in words, each way in which the circuit has left out values.
+    generated     if set, the n of the user's ``Gen(n)``, at which new unknowns are cut.
     bound_length  if set, it tells a proved bound on the length of each new unknown sequence.
     """
 
@@ -121,7 +126,7 @@ class Grounder:
         self.circuit: Final = circuit
         self.combine: Final = Combine(circuit)
         self.definitions: Final = definitions
-        self.dependencies: Final = Dependencies(definitions)
+        self.dependencies: Final = TermDependencies(definitions)
         self.is_exact: Final = precision is Precision.EXACT
         self.has_integers: Final = precision is not Precision.FINITE
         self.relations: Final = Relations(self)
@@ -136,6 +141,7 @@ class Grounder:
         self.strings: list[str] = []
         self.descending = False  # whether CHOOSE takes the last value instead of the first
         self.bound_length: Callable[[], int | OpaqueSequence | None] | None = None
+        self.generated: int | None = None
         self.cuts: Final[dict[str, None]] = {}
         self.memberships: list[Lit] = []
         self.witnesses: list[Symbolic] = []
@@ -158,6 +164,13 @@ class Grounder:
 
     def cut(self, bound: str) -> None:
         self.cuts[bound] = None
+
+    def cut_size(self, size: int, bound: str) -> int:
+        """The size at which a new unknown is cut.  ``bound`` describes our own ``size``."""
+        if self.generated is not None:
+            size, bound = self.generated, f"{GENERATED}({self.generated})"
+        self.cut(bound)
+        return size
 
     @property
     def is_spent(self) -> bool:

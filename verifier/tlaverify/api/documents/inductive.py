@@ -6,7 +6,6 @@ import shlex
 from collections.abc import Sequence
 
 from tlaverify.api.induction import InductiveResult
-from tlaverify.induction.table.table import CellStatus
 from tlaverify.models.modelcheck.results import MODEL
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.report.inductive.json_types import as_suggestion, describe_table
@@ -26,8 +25,8 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     suggestion = as_suggestion(next_step(table))
     if written is not None:
         suggestion = Suggestion("check the proof", shlex.join(["verify", "all", written]))
-    cells = table.select_cells(CellStatus.UNKNOWN) if table.interrupted else ()
-    left = tuple((f"{cell.conjunct}/{cell.column.name}", INTERRUPTED) for cell in cells)
+    cells = (cell for cell in table.cells if cell.was_skipped or (cell.is_open and table.interrupted))
+    left = tuple((cell.name, INTERRUPTED if table.interrupted else cell.reason) for cell in cells)
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()
     left += table.left_out
     return Document(

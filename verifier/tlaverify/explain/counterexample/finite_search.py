@@ -60,6 +60,7 @@ class Counterexample:
     descending  whether CHOOSE is the second choice operator of ``evaluate.Interpretation``.
     unused      the enclosing steps with an uncited assumption that is not TRUE.  The step itself may then be
                 true, and only its proof lacks a citation.
+    model       the meanings of operators, if they are those of a TLC model.
     """
 
     constants: Mapping[Symbol, Value]
@@ -71,6 +72,7 @@ class Counterexample:
     witnesses: tuple[Value, ...] = ()
     descending: bool = False
     unused: tuple[str, ...] = ()
+    model: Interpretation | None = None
 
 
 def find_counterexample(
@@ -412,6 +414,14 @@ def interpretation_of(found: Candidate | Counterexample, obligation: Obligation)
     constants: dict[Symbol, Value | Callable[[tuple[Value, ...]], Value | Undefined]] = dict(found.constants)
     for symbol, table in found.tables.items():
         constants[symbol] = _lookup(symbol, table)
+    if isinstance(found, Counterexample) and (model := found.model) is not None:
+        return replace(
+            model,
+            constants={**model.constants, **constants},
+            state=found.state,
+            next_state=found.next_state,
+            witnesses=found.witnesses,
+        )
     return Interpretation(
         constants,
         found.state,

@@ -11,6 +11,11 @@ from tlaverify.models.evaluate.work import Work
 def machine_of(meaning: Interpretation) -> tuple[Machine, Frame]:
     """The evaluator for the interpretation, and its first state."""
     following = None if meaning.next_state is None else Frame(dict(meaning.next_state), None)
-    work = Work(models=candidate_values(meaning), witnesses=meaning.witnesses)
+    work = Work(
+        models=candidate_values(meaning),
+        witnesses=meaning.witnesses,
+        apart=meaning.apart,
+        order=meaning.order,
+    )
     machine = Machine(meaning, work)
     return machine, Frame(dict(meaning.state), following)

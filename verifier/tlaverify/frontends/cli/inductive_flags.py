@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 class InductiveFlags(ModelFlags, ProofFlags):
     """The flags of ``verify inductive``."""
 
-    UNLISTED = ("keywords", "fail_fast", "expect_violation")
+    UNLISTED = ("keywords", "expect_violation")
 
     invariant: Annotated[
         list[str] | None,
@@ -42,6 +42,15 @@ class InductiveFlags(ModelFlags, ProofFlags):
     assume: Annotated[
         list[str] | None,
         typer.Option("--assume", metavar="FORMULA", help="An additional assumption; may be repeated."),
+    ] = None
+    fixed_constants: Annotated[
+        bool, typer.Option("--fixed-constants", help="Decide the cells only for the model's constants.")
+    ] = False
+    only: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--only", metavar="ROW/ACTION", help="Check only this row, action or cell; may be repeated."
+        ),
     ] = None
     write: Annotated[
         Path | None,

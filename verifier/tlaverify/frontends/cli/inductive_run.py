@@ -20,9 +20,9 @@ from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.induction.table.earlier_proof import find_lost_claim
-from tlaverify.induction.table.table import InvarianceClaim, LiveCells
+from tlaverify.induction.table.table import Cell, InvarianceClaim, LiveCells
 from tlaverify.report.document import Document, to_json
-from tlaverify.report.inductive.text import live_lines, next_step_lines, table_text
+from tlaverify.report.inductive.text import MAX_DETAILS, cell_lines, live_lines, next_step_lines, table_text
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.inductive_flags import InductiveFlags
@@ -38,10 +38,17 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     cells: LiveCells = {}
     job = Job(
-        options_of(settings),
+        replace(options_of(settings), fail_fast=False),
         settings.folders.roots,
         on_progress=lambda line: console.status(line, live_lines(cells)),
     )
+    printed: list[str] = []
+
+    def print_counterexample(cell: Cell) -> None:
+        if flags.verbose or len(printed) < MAX_DETAILS:
+            printed.append(cell.name)
+            console.lines([*cell_lines(cell, console.width or _WIDTH, flags.verbose), ""])
+
     try:
         with usage_problems():
             result = inductive(
@@ -56,6 +63,10 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
                 cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
                 proof_file=target,
                 on_cells=cells.update,
+                on_counterexample=print_counterexample,
+                fixed_constants=flags.fixed_constants,
+                only=flags.only or (),
+                fail_fast=bool(flags.fail_fast),
                 job=job,
             )
     finally:
@@ -64,7 +75,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
         console.diagnostics(result.diagnostics)
         if console.machine:
             reply(_describe(result, file, flags))  # it stays, even if a file cannot be written
-        written = _print_and_write(result, target, flags, console)
+        written = _print_and_write(result, target, flags, console, printed)
         if console.machine:
             reply(_describe(result, file, flags, written))
         if flags.reports:
@@ -91,6 +102,8 @@ def _checked_files(
     file, target = Path(selectors[0]), flags.write
     if not file.is_file():
         raise UsageProblem(f"{file}: no such file")
+    if flags.fixed_constants and target is not None:
+        raise UsageProblem("--fixed-constants gives no proof to write", "leave it out, or leave out --write")
     if flags.max_states is not None and flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
     if settings.output_format not in ("text", "json"):
@@ -109,7 +122,11 @@ def _checked_files(
 
 
 def _print_and_write(
-    result: InductiveResult, target: Path | None, flags: InductiveFlags, console: Console
+    result: InductiveResult,
+    target: Path | None,
+    flags: InductiveFlags,
+    console: Console,
+    printed: Sequence[str],
 ) -> str | None:
     """Print the table and write the proof. Returns the file that was written."""
     if (table := result.table) is None:
@@ -117,7 +134,7 @@ def _print_and_write(
             console.lines(["interrupted before there was a result"])
         return None
     width = console.width or _WIDTH
-    console.lines(table_text(table, width, flags.verbose, console.quiet))
+    console.lines(table_text(table, width, flags.verbose, console.quiet, printed))
     if target is None or table.proof is None:
         console.lines([f"{target} is not written, because the invariant is not proved"] if target else [])
         console.lines(next_step_lines(table, width))

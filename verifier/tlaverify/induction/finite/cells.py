@@ -7,7 +7,7 @@ none.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from functools import cache, partial
@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
 from tlaverify.encodings.finite.environment import SymbolicFrame
-from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
 from tlaverify.encodings.finite.symbolic import ALWAYS, Ternary, or_undefined
 from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
@@ -30,10 +30,12 @@ _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 
 
 class FiniteResult(Enum):
+    """Of the results for several values of the constants, the last one in this order counts."""
+
     HOLDS = "holds"
     BOUNDED = "bounded"
-    COUNTEREXAMPLE = "counterexample"
     UNKNOWN = "unknown"
+    COUNTEREXAMPLE = "counterexample"
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +64,12 @@ class FiniteAnswer:
     reason: str = ""
     is_enabled: bool = True
 
+    @property
+    def holds_as_asked(self) -> bool:
+        """Whether there is no counterexample, and only the user has chosen bounds."""
+        is_unsatisfiable = self.result in (FiniteResult.HOLDS, FiniteResult.BOUNDED)
+        return is_unsatisfiable and all(bound.startswith(GENERATED) for bound in self.bounds)
+
 
 class ColumnTask(NamedTuple):
     """The conjuncts to decide for an action, or for the initial predicate if ``number`` is 0."""
@@ -75,13 +83,13 @@ class ColumnTask(NamedTuple):
 class CellsTask:
     """Some columns of a table.  They share the circuit of the invariant.
 
-    start  the user's predicate for the states before a step, if it bounds them with Gen.
+    is_brief  whether to leave the remaining cells without an answer once one is hard.
     """
 
     system: FixedSystem
     invariant: Mapping[str, Term]
     columns: tuple[ColumnTask, ...]
-    start: Term | None = None
+    is_brief: bool = False
 
 
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
@@ -89,14 +97,20 @@ def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
     encode = cache(partial(_Encoding, task))
     for column in task.columns:
         for name in column.conjuncts:
-            yield name, column.number, _decide_cell(encode, column, name)
+            answer = _decide_cell(encode, column, name, _LIMITS[:1] if task.is_brief else _LIMITS)
+            if task.is_brief and answer.result is FiniteResult.UNKNOWN:
+                return
+            yield name, column.number, answer
 
 
 def _decide_cell(
-    encode: Callable[[Precision, Limits, bool], _Encoding], column: ColumnTask, name: str
+    encode: Callable[[Precision, Limits, bool], _Encoding],
+    column: ColumnTask,
+    name: str,
+    all_limits: Sequence[Limits],
 ) -> FiniteAnswer:
     reasons = []
-    for limits in _LIMITS:
+    for limits in all_limits:
         doubt = ""
         for precision in (Precision.EXACT, Precision.INTEGERS):
             encoding = encode(precision, limits, column.number == 0)
@@ -159,10 +173,7 @@ class _Encoding:
         task, variables = self._task, self._system.variables
         if self._is_initial:
             return SymbolicStep(ALWAYS, {})
-        if task.start is None:
-            guard, typed = make_state(self._system, self.grounder, [*task.invariant.values()])
-        else:
-            guard, typed = StepBuilder(self.grounder, variables, None).build(task.start)
+        guard, typed = make_state(self._system, self.grounder, [*task.invariant.values()])
         self._sizes = list(self.grounder.memberships)
         self._untyped = [variable.name for variable in variables if variable not in typed]
         state = {variable: or_undefined(typed.get(variable)) for variable in variables}

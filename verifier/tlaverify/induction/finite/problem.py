@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from textwrap import shorten
 from typing import Final
 
@@ -41,6 +41,7 @@ class FixedSystem:
     order        the order in which CHOOSE tries values.
     budget       a factor on the solver's work for each query.
     memory       the MiB that a circuit may take.
+    generated    for each variable that the user draws with ``Gen(n)``, the n.
     """
 
     variables: tuple[Symbol, ...]
@@ -49,11 +50,18 @@ class FixedSystem:
     order: Order = ORDER
     budget: float = 1.0
     memory: int = 2048
+    generated: Mapping[Symbol, int] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, instance: Instance, terms: Iterable[Term], options: Options) -> FixedSystem:
-        """The part of an instance that these terms need."""
-        every = {**instance.system.definitions, **instance.replaced}
+    def of(
+        cls,
+        instance: Instance,
+        terms: Iterable[Term],
+        options: Options,
+        more: Mapping[Symbol, Definition] | None = None,
+    ) -> FixedSystem:
+        """The part of an instance that these terms need.  ``more``: definitions that its module lacks."""
+        every = {**(more or {}), **instance.system.definitions, **instance.replaced}
         known = {symbol: own for symbol, own in every.items() if symbol not in instance.constants}
         used = {symbol: known[symbol] for symbol in symbols_under(terms, known) if symbol in known}
         fixed = cls(instance.system.variables, used, instance.constants, instance.order)

@@ -51,13 +51,14 @@ def _assign_variables(
         if typed := _find_smallest_type(system, grounder, parts, state):
             variable, members, part = typed
             grounder.bound_length = partial(lengths, variable)
+            grounder.generated = system.generated.get(variable)
             try:
                 state = {**state, variable: pick_element(grounder, members)}
             except TooLarge as error:
                 error.term = error.term or part
                 raise
             finally:
-                grounder.bound_length = None
+                grounder.bound_length = grounder.generated = None
         elif step := _execute_first(builder, parts, state):
             guard, state = grounder.combine.all_of((guard, step.guard)), step.state
         else:

@@ -6,9 +6,10 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import (
+    AND,
     INIT,
     NEXT,
     WHOLE,
@@ -93,15 +94,19 @@ class CellBuilder:
 
     def state_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         """The step of a cell, without its proof."""
-        text, name = self.outline.system, key.conjunct or self.whole
+        text, name = self.outline.system, key.conjunct or f"({AND.join(plan.premises)})"
         if key.column == INIT:
             return CellProof(name, plan.premises if plan.implied else (), text.init, in_next_state=False)
         if plan.implied:
             return CellProof(name, primed=plan.primed)
         action = (text.init, *text.actions, text.unchanged, text.next)[key.column]
-        premises = (self.whole,) if key.conjunct == WHOLE else plan.premises
         return CellProof(
-            name, premises, action, plan.primed, in_next_state=not self.is_step_goal(key), column=key.column
+            name,
+            plan.premises,
+            action,
+            plan.primed,
+            in_next_state=not self.is_step_goal(key),
+            column=key.column,
         )
 
     def build_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
@@ -116,8 +121,6 @@ class CellBuilder:
             *self.scope.list_definitions(terms[:1]),
             *self.list_definitions(_list_conjuncts(key, plan)),
         ]
-        if key.conjunct == WHOLE:
-            definitions.insert(0, self.whole)
         proof = self.scope.cite(plan, terms, definitions, is_action=key.column != INIT)
         if plan.implied and key.column == NEXT and AT_MOST_ONE in plan.facts:
             return self._prove_by_uniqueness(key.conjunct, plan, proof)
@@ -153,16 +156,23 @@ class CellBuilder:
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)
         self.outline.theorems[self.safe] = tuple(self.graph.rows)
 
-    def write_module(self) -> ProofModule:
-        """Enter the cells into the rows, and write the module.  An open cell shows its last attempt."""
+    def write_module(self, omitted: Mapping[CellKey, str] | None = None) -> ProofModule:
+        """Enter the cells into the rows, and write the module.  An open cell shows its last attempt.
+
+        omitted  the cells that instead cite a lemma without a proof, each with the name of its lemma.
+        """
         graph = self.graph
         cells: dict[str, dict[int, CellProof]] = {name: {} for name in (WHOLE, *graph.rows)}
         for key, plan in graph.plans.items():
-            if key.conjunct == WHOLE or CellKey(WHOLE, key.column) not in graph.proved:
+            if omitted and key in omitted:
+                cells[key.conjunct][key.column] = self._omit(key, omitted[key])
+            elif not graph.is_in_proved_column(key):
                 last = graph.failures[key].plan if key in graph.failures else plan
                 cells[key.conjunct][key.column] = self.build_cell(key, last)
         for name, row in graph.rows.items():
             row.initiation = cells[name].pop(INIT, None)
+            if cells[WHOLE]:
+                row.consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the columns
             if cells[name]:
                 row.consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
         self._induction.columns = cells[WHOLE]
@@ -171,6 +181,11 @@ class CellBuilder:
             stuttering = self.prove_stuttering(graph.rows)
             self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
         return write_proof(graph, self.outline, with_numbers=False)
+
+    def _omit(self, key: CellKey, lemma: str) -> CellProof:
+        cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))
+        self.outline.above[lemma] = ModuleUnit("LEMMA", lemma, cell.statement)
+        return replace(cell, proof=ByProof((lemma,)))
 
     def _join_cases(self, by_column: Mapping[int, CellProof]) -> CellProof:
         """The step for the disjunction of the cases' actions."""

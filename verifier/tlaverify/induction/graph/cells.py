@@ -19,7 +19,7 @@ INIT: Final = 0
 NEXT: Final = -1
 """Columns: Init is 0, the actions follow from 1, and stuttering is last.  NEXT is all actions at once."""
 WHOLE: Final = ""
-"""In the key of a cell, stands for all conjuncts at once."""
+"""In the key of a cell, stands for all premises of its plan.  It names them, so a new row keeps it."""
 
 
 class CellKey(NamedTuple):

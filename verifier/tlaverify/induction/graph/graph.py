@@ -136,14 +136,19 @@ class ProofGraph:
 
     def find_proved_plan(self, key: CellKey) -> CellPlan | None:
         """The plan that has proved the cell: by itself, with its whole column, or with its whole row."""
-        for covering in (key, CellKey(WHOLE, key.column)):
-            if covering in self.proved:
-                return self.plans[covering]
+        if key in self.proved:
+            return self.plans[key]
+        if self.is_in_proved_column(key):
+            return self.plans[CellKey(WHOLE, key.column)]
         row = CellKey(key.conjunct, NEXT)
         if row not in self.proved or key.column == INIT:
             return None
         plan = self.plans[row]
         return plan if plan.implied or key.column != self.stuttering_column else None
+
+    def is_in_proved_column(self, key: CellKey) -> bool:
+        column = CellKey(WHOLE, key.column)
+        return column in self.proved and key.conjunct in self.plans[column].premises
 
     def list_open_cells(self) -> list[CellKey]:
         return [key for key in self.plans if self.find_proved_plan(key) is None]

@@ -194,18 +194,15 @@ def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLe
     columns = {column: cell.as_step(str(column)) for column, cell in sorted(induction.columns.items())}
     yield _write_invariant(graph, outline, induction)
 
-    if INIT in columns:
-        steps = [columns.pop(INIT)]
-    else:
-        steps = [row.initiation.as_step() for row in rows if row.initiation]
+    steps = [columns.pop(INIT)] if INIT in columns else []
+    steps += (row.initiation.as_step() for row in rows if row.initiation)
     yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
 
     claim, steps = CellProof(whole, (whole,), system.step), list(columns.values())
     if all(key.column != graph.stuttering_column for key in graph.plans):
         # Stuttering comes first, so that the steps that a repair appends are numbered in order.
         steps.append(replace(claim, action=system.unchanged, proof=induction.stuttering).as_step(STUTTERING))
-    if len(columns) < graph.stuttering_column:
-        steps += (row.consecution.as_step() for row in rows)
+    steps += (row.consecution.as_step() for row in rows if not columns or row.consecution.proof != OpenLeaf())
     definitions = (whole, *system.above_actions) if columns else (whole,)
     proof = join_steps(steps, definitions)
     if outline.lists_actions_once:

@@ -12,6 +12,7 @@ or they are the same few in all instances, as ``{0, 1}`` for a bit.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import reduce
 from typing import Final, TypeAlias
 
@@ -39,6 +40,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import ORDER, Boolean, FiniteFunction, Model, Value, pairs
 from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
@@ -121,6 +123,10 @@ def _list_instances(system: TransitionSystem) -> Iterator[Instance]:
         if not others or instance.constants not in seen:
             yield instance
         seen.append(instance.constants)
+    # Made-up constants may disable actions that the user's model takes.
+    if isinstance(system, SystemWithExamples) and system.examples and system.examples not in seen:
+        with suppress(NotExplored):
+            yield small_instances(system, _SIZES[0], given=system.examples, explores=False)[0]
 
 
 def mentions_strings(type_: Term) -> bool:

@@ -97,3 +97,12 @@ def add_assumptions(
 def as_parsed(formula: Term) -> Term:
     r"""``~(e \in S)`` for ``e \notin S``: the parser's form, in which a written proof will have it."""
     return builtin("~", builtin("\\in", *formula.args)) if is_builtin(formula, "\\notin") else formula
+
+
+def list_missing_modules(module: ModuleInfo, formulas: Sequence[Term]) -> tuple[str, ...]:
+    """The standard modules that a proof must extend in order to state these types."""
+    used = {symbol.name for formula in formulas for symbol in symbols_in(formula)}
+    homes = {**STANDARD_HOMES, "Seq": "Sequences"}
+    return tuple(
+        {home: None for name, home in homes.items() if name in used and not module.scope.lookup(name)}
+    )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -15,7 +15,6 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
-from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.premises.constants import ModelConstants
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
@@ -48,7 +47,7 @@ class QuestionContext:
     proof_file     where the proof module would stand; it is not written.  None: beside the module.
     status         is called often with a line about the progress.  It may raise KeyboardInterrupt.
     cache          keeps the results of obligations for later runs.
-    with_switches  whether a large system may assume the model's Booleans from the start.
+    assumes_switches  whether proofs may assume the model's Booleans.  They drop what they do not need.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -61,7 +60,7 @@ class QuestionContext:
     proof_file: Path | None
     status: Callable[[str], None]
     cache: SqliteCache | None = None
-    with_switches: bool = False
+    assumes_switches: bool = False
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
 
@@ -100,15 +99,28 @@ class QuestionContext:
             return self.open_system(())
 
     def find_objection(
-        self, claim: Term, assumed: Sequence[Term], proof: Snapshot, results: Sequence[Result]
+        self,
+        claim: Term,
+        assumed: Sequence[Term],
+        proof: Snapshot,
+        results: Sequence[Result],
+        omitted: Container[str] = (),
     ) -> str | None:
         """Why the proof does not show ``Spec => claim`` under the assumptions; None if it does.
 
         Every search for a property of the specification ends here.  No other code may call it proved.
+
+        omitted  the lemmas of the proof's own module that are decided in another way.
         """
         system = self.subject.system
         asked = Conjecture(system.module, builtin("=>", system.specification, claim), tuple(assumed))
-        return certify_module(asked, proof, results, self.prover).objection
+        certificate = certify_module(asked, proof, results, self.prover)
+        unproved = {
+            cited: state
+            for cited, state in certificate.unproved.items()
+            if cited.name not in omitted or Path(cited.place.path).resolve() != self.trials.path.resolve()
+        }
+        return replace(certificate, unproved=unproved).objection
 
     @cached_property
     def _goals(self) -> tuple[SafetyGoal, ...]:
@@ -129,11 +141,6 @@ class QuestionContext:
     def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
         return self.constants.propose_types(self.assumes_switches)
-
-    @property
-    def assumes_switches(self) -> bool:
-        """In a large system, a second search costs too much.  Proofs drop what they do not need."""
-        return self.with_switches and is_large(self.get_system())
 
     def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
         system, additions = self.open_system(from_model)

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tlaverify.check.session.find_model import find_model, find_record
+from tlaverify.check.session.formulas import extend_module
 from tlaverify.check.session.snapshot import warnings_of_all
 from tlaverify.check.session.translations import judge_staleness, require_current_translations
 from tlaverify.check.session.usage import UsageProblem
@@ -28,6 +29,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
+from tlaverify.models.states.tlc.find import configurations_of
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
@@ -99,7 +101,22 @@ class Subject:
         return any(own is not None and not _have_same_steps(own, self.system) for own in specs)
 
 
+def refuse_free_choices(subject: Subject) -> None:
+    """Raise DiagnosticError if the subject uses Gen or Guess.  A proof would be about only one choice."""
+    system = subject.system
+    terms = [system.specification, *system.assumed, *(c.formula for c in subject.checks if c.formula)]
+    if stub := stub_problem(terms, system.definitions):
+        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
+
+
 def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
+    """Like ``open_subject``, but it refuses free choices."""
+    subject = open_subject(question, workspace, roots)
+    refuse_free_choices(subject)
+    return subject
+
+
+def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
     """The subject of a question.  Raises DiagnosticError if an input cannot be read or a name is unknown.
 
     A configuration that does not fit is ignored, with a warning, if the user named a property and no
@@ -113,7 +130,9 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
     own = snapshot.program
     require_current_translations(own)
     try:
-        model = find_model(workspace, question.file, roots, question.configuration, question.overrides)
+        model = _inherit_model(question, own, workspace, roots) or find_model(
+            workspace, question.file, roots, question.configuration, question.overrides
+        )
         if model is not None:
             model.checks(model.examples(model.system()))
     except DiagnosticError as error:
@@ -133,6 +152,24 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         subject = _build_subject(question, own, None)
         return replace(subject, warnings=(*subject.warnings, ignored))
     return _build_subject(question, own, model)
+
+
+def _inherit_model(
+    question: Question, own: Program, workspace: Workspace, roots: Sequence[Path]
+) -> TlcModel | None:
+    """The model of the nearest module that a module of lemmas extends, if that has no model of its own."""
+    if question.configuration is not None or not question.properties or any(configurations_of(question.file)):
+        return None
+    for module in filter(None, map(own.modules.get, reversed(own.main.all_extends))):
+        is_alike = (module.constants, module.variables) == (own.main.constants, own.main.variables)
+        if module.library or not is_alike or not any(configurations_of(Path(module.path))):
+            continue
+        if model := find_model(workspace, Path(module.path), roots, None, question.overrides):
+            if model.module.name not in own.main.all_extends:
+                folders = [Path(model.module.path).parent, *roots]
+                own = extend_module(workspace, question.file, folders, (), [model.module.name])
+            return replace(model, program=own)
+    return None
 
 
 def _build_subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
@@ -171,8 +208,6 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
     why = "only the first theorem without a proof is checked; name the others"
     skipped += [(check, why) for _, check in theorems[1:] if check not in checks]
     terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
-    if stub := stub_problem([*terms, *system.assumed], wider.main.definitions):
-        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
     known = {*own.main.definitions, *own.main.constants, *own.main.variables}
     needed = (
         s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)

@@ -4,18 +4,18 @@ r"""Split a candidate invariant into the conjuncts that are the rows of its tabl
     MsgInv == \A m \in sent : /\ A(m)                 MsgInv_1 == \A m \in sent : A(m)
                               /\ B(m)                 MsgInv_2 == \A m \in sent : B(m)
 
-The proof shows that the conjuncts are equivalent to the candidate, so nothing here is trusted.
+A proof shows that the conjuncts are equivalent to the candidate.  A result for fixed constants relies on it.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass
 
 from tlaverify.induction.graph.graph import Conjunct
+from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.problem.fresh_names import pick_unused_name
-from tlaverify.induction.problem.types import extract_typing
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, conjunction, is_builtin
@@ -31,17 +31,28 @@ class CandidateInvariant:
     conjuncts  its parts, under names that a proof module can use.
     opened     the definitions that were expanded to find the parts.
     types      the names of the conjuncts that give a variable its type.
+    added      the name of the conjunct with the types that ``formula`` lacks; empty if there is none.
     """
 
     formula: Term
     conjuncts: tuple[Conjunct, ...]
     opened: tuple[Symbol, ...]
     types: tuple[str, ...]
+    added: str = ""
 
 
-def split_candidate(system: TransitionSystem, given: Sequence[tuple[str, Term]]) -> CandidateInvariant:
-    """Split named state predicates. A type invariant stays whole, and a repeated conjunct counts once."""
-    splitter = _Splitter(system)
+def split_candidate(
+    system: TransitionSystem,
+    given: Sequence[tuple[str, Term]],
+    kept: Container[str] = (),
+    added: Term | None = None,
+) -> CandidateInvariant:
+    """Split named state predicates. A type invariant stays whole, and a repeated conjunct counts once.
+
+    kept   the definitions that must not be expanded, because the model replaces them.
+    added  types that the user has not given.  They become the first conjunct.
+    """
+    splitter = _Splitter(system, kept)
     found: dict[Term, Conjunct] = {}
     printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
     binders = (t for term in printed for t in subterms(term) if isinstance(t, Bind))
@@ -52,13 +63,17 @@ def split_candidate(system: TransitionSystem, given: Sequence[tuple[str, Term]])
             name = owner if defined else pick_unused_name(re.sub(r"\W", "_", owner), taken)
             taken.add(name)
             found[formula] = Conjunct(name, formula, defined=defined)
-    types = tuple(c.name for c in found.values() if extract_typing(system, c.formula, "") is not None)
+    extra = "" if added is None else pick_unused_name("Types", taken)
+    if added is not None:
+        found = {added: Conjunct(extra, added), **found}
+    types = tuple(c.name for c in found.values() if list_typed(system, c.formula))
     whole = conjunction(list(dict.fromkeys(formula for _, formula in given)))
-    return CandidateInvariant(whole, tuple(found.values()), tuple(splitter.opened), types)
+    return CandidateInvariant(whole, tuple(found.values()), tuple(splitter.opened), types, extra)
 
 
 class _Splitter:
-    def __init__(self, system: TransitionSystem) -> None:
+    def __init__(self, system: TransitionSystem, kept: Container[str]) -> None:
+        self._kept = kept
         self._system, self._names = system, NamesAt(system.module.scope)
         self.opened: dict[Symbol, None] = {}
 
@@ -81,7 +96,7 @@ class _Splitter:
         """The expansion of a call, if a proof can name the definition."""
         if not isinstance(term, Apply) or (definition := self._system.own.get(term.op)) is None:
             return None
-        named = called(term.op, self._names) and not definition.recursive
+        named = called(term.op, self._names) and not definition.recursive and term.op.name not in self._kept
         return expand_call(definition, term.args) if named else None
 
     def _expand_into_parts(self, term: Term) -> list[Term]:
@@ -106,5 +121,5 @@ class _Splitter:
     def _is_type_invariant(self, term: Term) -> bool:
         """Whether the term names a conjunction of unnamed formulas, most of which give types."""
         parts = list(conjuncts(self._expand_call(term) or builtin("TRUE")))
-        typed = sum(extract_typing(self._system, part, "") is not None for part in parts)
+        typed = sum(bool(list_typed(self._system, part)) for part in parts)
         return 2 * typed > len(parts) and not any(map(self.name_of, parts))

@@ -28,14 +28,14 @@ from tlaverify.explain.refute import QUICK, Refutation
 from tlaverify.explain.render.text import action_text
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.nearby import NearbySearch
-from tlaverify.induction.table.table import list_columns
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
@@ -98,23 +98,18 @@ class CounterexampleSearch:
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
 
-    def refine(
-        self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
-    ) -> Refinement:
-        """Add premises until there is no small counterexample, or one in which the whole candidate holds.
-
-        given  further state predicates that the first state must satisfy.
-        """
+    def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
+        """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
         premises = tuple(premises)
-        while (found := self._search(key, premises, scopes, given)) is not None:
+        while (found := self._search(key, premises, scopes)) is not None:
             whole = self.build_obligation(key, self._formulas)
             meaning = interpretation_of(found, whole)
             others = () if key.column == 0 else (name for name in self._formulas if name not in premises)
             false = next((name for name in others if truth(self._formulas[name], meaning) is not True), None)
             if false is None:
                 if key.column and (apart := [*self._list_separations(found)]):
-                    found = self._search(key, [*self._formulas], Scopes.SMALLEST, [*given, *apart]) or found
-                return Refinement(premises, self._read_refutation(key, whole, found))
+                    found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
+                return Refinement(premises, self._read_refutation(key, whole, with_short_names(whole, found)))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
         return Refinement(premises)
 
@@ -179,9 +174,23 @@ class CounterexampleSearch:
             return initiation(system, conjunct)
         return stuttering_consecution(system, conjunct, assumed)
 
+    def read_step(self, key: CellKey, meaning: Interpretation) -> Refutation:
+        """Read a counterexample for fixed constants, which the evaluator has confirmed."""
+        given = {
+            c: value for c in self._system.constants if isinstance(value := meaning.constants.get(c), Value)
+        }
+        before, after = (
+            {v: state[v] for v in self._system.variables if v in state}
+            for state in (meaning.state, meaning.next_state or {})
+        )
+        found = Counterexample(
+            given, {}, before, after, SCOPES[0], witnesses=meaning.witnesses, model=meaning
+        )
+        return self._read_refutation(key, self.build_obligation(key, self._formulas), found)
+
     def _read_refutation(self, key: CellKey, obligation: Obligation, found: Counterexample) -> Refutation:
         """Read the counterexample. The action's parameters are its arguments there, not constants."""
-        found, column = with_short_names(obligation, found), self._columns[key.column]
+        column = self._columns[key.column]
         system, names = self._system, NamesAt(self._system.module.scope)
         if (action := column.action) is None:
             reading = read_counterexample(replace(obligation, names=names), found)
@@ -193,7 +202,9 @@ class CounterexampleSearch:
         whole = consecution(system, closed, self._formulas[key.conjunct], [*self._formulas.values()])
         reading = read_counterexample(replace(whole, names=names), found)
         taken = reading.action
-        if taken is None or taken.name != action.name:
+        if taken is not None and column.name == action.wrapper:
+            taken = ActionTaken(column.name)
+        elif taken is None or (own and taken.name != action.name):
             taken = ActionTaken(column.name, tuple(own.values()))
         is_abridged = action_text(taken) != action_text(taken, whole=True)
         shown = () if is_abridged else taken.arguments

@@ -18,9 +18,6 @@ from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.premises import PremiseSearch
 
-_FEW_CELLS: Final = 36
-"""So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
-
 
 @dataclass(frozen=True, slots=True)
 class Sweep:
@@ -32,10 +29,22 @@ class Sweep:
 
 
 LADDER: Final[tuple[Rung | Sweep, ...]] = (
+    # For fixed constants, a cell is decided in milliseconds.  The user waits for the rows that are new.
+    Sweep("new-rows", PremiseSearch.decide_new_rows),
+    # A counterexample that the new lemmas do not exclude needs no search.
+    Sweep("last-counterexamples", PremiseSearch.replay_counterexamples),
+    # After an edit, most plans of the last run still work, and their results are cached.
+    Sweep("remembered", PremiseSearch.prove_remembered),
+    # What is left of the old rows has changed, or was never proved.
+    Sweep("old-rows", PremiseSearch.decide_old_rows),
+    # --fixed-constants ends here.
+    Sweep("skip-proofs", PremiseSearch.skip_proofs),
+    # If the module allows no other constants, a proof adds nothing.  Only a few are cheap enough to try.
+    Sweep("skip-answered", PremiseSearch.skip_answered_unless_easy),
+    # The conjuncts that a cell needs for fixed constants mostly suffice for all.
+    Sweep("cores", PremiseSearch.plan_cells),
     # One step for a whole column encodes its action only once.
     Sweep("columns", PremiseSearch.prove_columns, only_large=True),
-    # After an edit, most plans of the last run still work, and their results are cached.
-    Sweep("remembered", PremiseSearch.prove_remembered, only_large=True),
     # Assuming all conjuncts takes less time than the circuits that select premises.
     Sweep("plain", PremiseSearch.prove_plainly, only_large=True),
     # An action may need the facts about folds and choices, or be slowed down by them.
@@ -44,16 +53,20 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped-choices", Depth.BRIEF, attempts.encode_choices_without_types),
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
+    # A large circuit takes seconds, but less than the attempts below.
+    Sweep("hard-cells", PremiseSearch.decide_hard_cells),
+    # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
+    Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
     Sweep("first-scope", PremiseSearch.refine_in_first_scope),
     # A cell that is still open may need an empty set, or a third element or number.
     Sweep("smallest-scopes", PremiseSearch.refine_in_smallest_scopes),
+    # The user has a counterexample to read, and all that follows is costly.
+    Sweep("skip-costly", PremiseSearch.skip_after_counterexample),
     # If the typed encoding gives up at once, the untyped one is quick, too.
     Rung("untyped", Depth.BRIEF, attempts.encode_without_types),
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     Rung("horizons", Depth.BRIEF, attempts.bound_instances),
-    # More effort cannot prove a cell that needs a type invariant which the candidate lacks.
-    Sweep("missing-types", PremiseSearch.blame_missing_types),
     # Some counterexamples need three elements, or values that only a behaviour builds.
     Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
     # The library's theorems about sizes slow down the cells that do not need them.
@@ -80,10 +93,11 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
 
 def decide_cells(cells: PremiseSearch) -> None:
     """Take the open cells of a table up the ladder.  Raises KeyboardInterrupt."""
-    cells.plan_cells()
     for row, following in zip_longest(LADDER, LADDER[1:]):
+        if not cells.list_open():
+            return
         if isinstance(row, Sweep):
-            if len(cells.keys) > _FEW_CELLS or not row.only_large:
+            if cells.is_large or not row.only_large:
                 row.run(cells)
         elif not isinstance(following, Rung):
             # A sweep may have changed a plan, so this begins at the lowest rung.  It repeats no attempt.

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tlaverify.check.session.caching import Caches
 from tlaverify.induction.graph.prover import StepSearch
-from tlaverify.induction.table.table import LiveCells
+from tlaverify.induction.table.table import Cell, LiveCells
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +23,11 @@ class InductiveOptions:
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
     on_cells    is called with the cells so far, before ``status`` reports their number.
     prove_steps  the search for the few cells that the solvers leave open; None to do without.
+    fixed_constants  whether the question is only about the model's constants.  No proof is attempted then.
+    wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
+    only        the rows, columns or cells (``ROW/COLUMN``) to decide; empty for all.
+    fail_fast   whether to stop at the first counterexample.
+    on_counterexample  is called with each false cell as soon as it is found, those of new rows first.
     """
 
     roots: tuple[Path, ...] = ()
@@ -32,3 +37,8 @@ class InductiveOptions:
     status: Callable[[str], None] = lambda _: None
     on_cells: Callable[[LiveCells], None] = lambda _: None
     prove_steps: StepSearch | None = None
+    fixed_constants: bool = False
+    wants_proof: bool = False
+    only: tuple[str, ...] = ()
+    fail_fast: bool = False
+    on_counterexample: Callable[[Cell], None] = lambda _: None

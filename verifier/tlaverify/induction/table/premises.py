@@ -1,71 +1,147 @@
 """Suggest the premises of a table's cells, or refute the cells.  The prover of the graph does the rest.
 
-A cell begins with few premises, and gets those that exclude its counterexamples (ADR 045).
-``ladder.py`` gives the order of these sweeps, and their reasons.
+A cell begins with the premises that it needs for fixed constants, and gets those that exclude its
+counterexamples (ADR 045).  ``ladder.py`` gives the order of these sweeps, and their reasons.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
+from collections import Counter
+from collections.abc import Container, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Final
 
-from tlaverify.explain.refute import Refutation
-from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan
-from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, CellProver, StepSearch
+from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, CellProver
 from tlaverify.induction.problem.counting import eliminate_counting
-from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scopes
-from tlaverify.kernel.term import Term
+from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
+from tlaverify.induction.table.counterexamples import Scopes
+from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.rounds import Round
+from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.problems import NotExplored
+
+_FEW_CELLS: Final = 36
+"""So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
 
 
+@dataclass
 class PremiseSearch:
     """The sweeps over the cells of a graph. The attributes are valid at any time, also after Ctrl-C.
 
-    typed       the conjuncts that give variables their types.
-    types       finds a type invariant that the candidate lacks, if any. Counterexamples prefer to satisfy it.
-    remembered  the plans of an earlier run.
-    keys        the cells of the table.
-    refuted     the cells with counterexamples.
-    lack_types  the cells that are proved only with ``types``.
+    typed     the conjuncts that give variables their types.
+    last      the round before this one.
+    new_rows  the conjuncts that it did not have.
+    keys      the cells that the user has asked for.
+    skipped   the open cells that get no further attempt.
     """
 
-    def __init__(
-        self,
-        builder: CellBuilder,
-        prover: CellProver,
-        search: CounterexampleSearch,
-        typed: Sequence[str],
-        types: Callable[[], Sequence[Term]],
-        *,
-        remembered: Mapping[CellKey, CellPlan],
-        prove_steps: StepSearch | None,
-    ) -> None:
-        self._remembered, self._prove_steps = remembered, prove_steps
-        self._builder, self._graph, self._prover = builder, builder.graph, prover
-        self._search, self._typed, self._types = search, typed, types
-        self._all: Final = tuple(self._graph.rows)
-        self._columns: Final = range(self._graph.stuttering_column + 1)
-        self.keys: Final = [CellKey(name, column) for name in self._all for column in self._columns]
-        self.refuted: Final[dict[CellKey, Refutation]] = {}
-        self.lack_types: Final[set[CellKey]] = set()
+    builder: CellBuilder
+    prover: CellProver
+    fixed: FixedCells
+    typed: Sequence[str]
+    last: Round
+    new_rows: Container[str]
+    keys: Sequence[CellKey]
+    options: InductiveOptions
+    skipped: set[CellKey] = field(default_factory=set)
+
+    def __post_init__(self) -> None:
+        self._graph, self._search = self.builder.graph, self.fixed.search
+        self._all = tuple(self._graph.rows)
+        self._columns = range(self._graph.stuttering_column + 1)
+        self._graph.plans.update({CellKey(name, i): CellPlan() for name in self._all for i in self._columns})
+
+    @property
+    def is_large(self) -> bool:
+        return len(self.keys) > _FEW_CELLS
+
+    def decide_new_rows(self) -> None:
+        self.fixed.decide((key for key in self.keys if key.conjunct in self.new_rows), is_brief=True)
+
+    def replay_counterexamples(self) -> None:
+        for key in self.list_open():
+            if key in self.last.counterexamples and key not in self.fixed.answers:
+                self.fixed.replay(key, self.last.counterexamples[key])
+
+    def decide_old_rows(self) -> None:
+        self.fixed.decide(
+            (key for key in self.list_open() if key.conjunct not in self.new_rows), is_brief=True
+        )
+
+    def decide_hard_cells(self) -> None:
+        undecided = [key for key in self.list_open() if key not in self.fixed.answers]
+        self.fixed.decide(undecided, is_brief=False)
+        self._plan(key for key in undecided if self.fixed.is_unrefuted(key))
+        self.prove_open(Depth.GLANCE)
+
+    def skip_proofs(self) -> None:
+        if self.options.fixed_constants:
+            self.skipped.update(self.keys)
+
+    def skip_answered_unless_easy(self) -> None:
+        system = self._graph.system
+        terms = (system.init, system.next, *self.fixed.invariant.values())
+        if self.is_large or self.builder.sizes.matter or any(find_uses(term, system) for term in terms):
+            self._skip_answered()
+
+    def _skip_answered(self) -> None:
+        if not self.options.wants_proof:
+            self.skipped.update(filter(self.fixed.suffices, self.keys))
+
+    def skip_unrefuted(self) -> None:
+        self._skip_answered()
+        if self.fixed.refuted:
+            self.skipped.update(filter(self.fixed.is_unrefuted, self.keys))
+
+    def skip_after_counterexample(self) -> None:
+        if self.fixed.refuted:
+            self.skipped.update(self.keys)
 
     def plan_cells(self) -> None:
-        """Give each cell the plan of an earlier run, or else the fewest premises."""
-        for key in self.keys:
-            plan = self._remembered.get(key) or self._suggest(key, ())
-            self._graph.plans[key] = replace(plan, premises=self._list_premises(key, plan.premises))
+        """Give each open cell the premises in its unsat core, or else the fewest."""
+        self._plan(self.list_open())
+
+    def _plan(self, keys: Iterable[CellKey]) -> None:
+        for key in keys:
+            known = self.fixed.answers[key] if self.fixed.is_unrefuted(key) else self.last.plans.get(key)
+            self._graph.plans[key] = self._suggest(key, known.premises if known else ())
+
+    @cached_property
+    def _has_quorums(self) -> bool:
+        """Prove the facts about quorums that hold in small instances.  They mention no variable."""
+        problem = self.builder.problem
+        with suppress(NotExplored):
+            instances = [small_instances(problem.system, size, explores=False)[0] for size in (3, 2)]
+            of_operators = guess_family_operator_facts(instances, problem.typing.types)
+            self.prover.prove_conjectures(
+                self.builder, of_operators | guess_family_facts(instances, [problem.goal])
+            )
+        return bool(self._graph.families)
 
     def prove_open(self, depth: Depth) -> None:
         self._prove(depth, self.list_open())
 
     def prove_remembered(self) -> None:
-        self._prove(Depth.GLANCE, [key for key in self.list_open() if key in self._remembered])
+        if self.options.fixed_constants:
+            return
+        plans = {
+            key: replace(plan, quorums=plan.quorums and self._has_quorums)
+            for key, plan in self.last.plans.items()
+            if set(plan.premises) <= set(self._all)
+        }
+        self._try_plans(Depth.GLANCE, {k: p for k, p in plans.items() if k.conjunct == WHOLE})
+        self._try_plans(Depth.GLANCE, {key: plans[key] for key in self.list_open() if key in plans})
 
     def prove_plainly(self) -> None:
-        if not self._do_conjuncts_mislead():
+        if not self.fixed.refuted and not self._do_conjuncts_mislead():
             self.prove_from_all_conjuncts()
 
     def refine_in_first_scope(self) -> None:
@@ -77,8 +153,8 @@ class PremiseSearch:
 
     def refine_in_larger_scopes(self) -> None:
         self._refine_premises(Scopes.LARGER)
+        self.skip_after_counterexample()
         self.prove_open(Depth.BRIEF)
-        self.blame_missing_types()
 
     def prove_from_fewest_conjuncts(self) -> None:
         self._try_plans(Depth.BRIEF, {key: self._suggest_fewest(key) for key in self.list_open()})
@@ -86,22 +162,20 @@ class PremiseSearch:
     def refute_in_all_scopes(self) -> None:
         for key in self.list_open():
             self._refute(key, self._list_premises(key, self._all), Scopes.ALL)
+        self.skip_after_counterexample()
 
     def search_proofs(self) -> None:
-        may_be_inductive = len(self.list_open()) <= MAX_OPEN_STEPS and not (self.refuted or self.lack_types)
-        if may_be_inductive and self._prove_steps is not None:
+        may_be_inductive = len(self.list_open()) <= MAX_OPEN_STEPS and not self.fixed.refuted
+        if may_be_inductive and self.options.prove_steps is not None:
             for key in self.list_open():
-                self._prover.search_cell(self._builder, key, self._prove_steps)
+                self.prover.search_cell(self.builder, key, self.options.prove_steps)
 
     def list_open(self) -> list[CellKey]:
-        return [
-            key
-            for key in self._graph.list_open_cells()
-            if key not in self.refuted and key not in self.lack_types
-        ]
+        done = self.skipped.union(self.fixed.refuted)
+        return [key for key in self.keys if key not in done and not self._graph.find_proved_plan(key)]
 
     def _prove(self, depth: Depth, keys: Iterable[CellKey]) -> None:
-        self._prover.prove_cells(self._builder, depth, keys, exhaustive=True)
+        self.prover.prove_cells(self.builder, depth, keys, exhaustive=True)
 
     def _try_plans(self, depth: Depth, plans: Mapping[CellKey, CellPlan]) -> None:
         """Keep only those of the plans that lead to a proof."""
@@ -115,21 +189,25 @@ class PremiseSearch:
                 del graph.plans[key], graph.failures[key]
 
     def prove_columns(self) -> None:
-        # A column that was split last time would fail again as a whole.
-        skipped = {key.column for key in self._remembered}
-        # Theorems about sizes slow down every query, so only the single cells that need them cite them.
-        plan = CellPlan(
-            self._all, assumptions=frozenset(self._builder.scope.optional), quorums=bool(self._graph.families)
-        )
-        keys = [CellKey(WHOLE, column) for column in self._columns if column not in skipped]
-        self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
+        columns = Counter(key.column for key in self.list_open())
+        keys = [CellKey(WHOLE, column) for column, count in columns.items() if count == len(self._all)]
+        if keys and not self.fixed.refuted:
+            # Theorems about sizes slow down every query, so only the single cells that need them cite them.
+            plan = CellPlan(
+                self._all, assumptions=self._list_harmless_assumptions(), quorums=self._has_quorums
+            )
+            self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
+
+    def _list_harmless_assumptions(self) -> frozenset[Term]:
+        """A switch such as ``Lossy = FALSE`` narrows the theorem, so a cell gets it only if it needs it."""
+        return frozenset(formula for formula in self.builder.scope.optional if not is_builtin(formula, "="))
 
     def _do_conjuncts_mislead(self) -> bool:
         """Whether an action preserves the types quickly only if the other conjuncts are not assumed.
 
         Their quantifiers then slow down every cell, and it pays to select premises from the start.
         """
-        cells = [key for key in self.keys if key.column != INIT and key.conjunct in self._typed]
+        cells = [key for key in self.keys if key.column != INIT and key.conjunct in self.typed]
         open_cells = [key for key in self.list_open() if key in cells]
         self._try_plans(Depth.GLANCE, {key: self._suggest_all(key) for key in open_cells})
         self._prove(Depth.GLANCE, open_cells)
@@ -145,33 +223,20 @@ class PremiseSearch:
         unfinished = {key.conjunct for key in self._graph.list_open_cells()}
         if finished := tuple(name for name in self._all if name not in unfinished):
             keys = (CellKey(key.conjunct, NEXT) for key in self.list_open() if key.column != INIT)
-            plan = CellPlan(primed=finished, implied=True, quorums=bool(self._graph.families))
+            plan = CellPlan(primed=finished, implied=True, quorums=self._has_quorums)
             self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
         self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in self.list_open()})
 
     def _refine_premises(self, scopes: Scopes) -> None:
         plans = self._graph.plans
         for key in self.list_open():
-            plans[key] = self._suggest(key, self._refute(key, plans[key].premises, scopes, self._types()))
+            plans[key] = self._suggest(key, self._refute(key, plans[key].premises, scopes))
 
-    def blame_missing_types(self) -> None:
-        """Look for an ill-typed counterexample, and then for a quick proof from the missing types."""
-        if not self.list_open() or not self._types():
-            return
-        for key in self.list_open():
-            premises = self._graph.plans[key].premises
-            self._refute(key, premises, Scopes.SMALLEST)
-            typed = self._search.build_obligation(key, premises, self._types())
-            if key not in self.refuted and self._prover.trials.check([typed], FIRST_PASSES)[0].proved:
-                self.lack_types.add(key)
-
-    def _refute(
-        self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
-    ) -> tuple[str, ...]:
+    def _refute(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> tuple[str, ...]:
         """Record a counterexample if there is one.  Returns the premises that exclude the spurious ones."""
-        found = self._search.refine(key, premises, scopes, given)
+        found = self._search.refine(key, premises, scopes)
         if found.refutation is not None:
-            self.refuted[key] = found.refutation
+            self.fixed.refute(key, found.refutation)
         return found.premises
 
     def _list_premises(self, key: CellKey, names: Sequence[str]) -> tuple[str, ...]:
@@ -180,17 +245,17 @@ class PremiseSearch:
             return ()
         wanted = {key.conjunct, *names}
         if key.column != self._graph.stuttering_column:
-            wanted.update(self._typed)
+            wanted.update(self.typed)
         return tuple(name for name in self._all if name in wanted)
 
     def _suggest(self, key: CellKey, names: Sequence[str], are_selected: bool = True) -> CellPlan:
         premises = self._list_premises(key, names)
-        facts = self._builder.sizes.choose_first(key, premises, are_selected)
-        return CellPlan(premises, facts=facts, quorums=bool(self._graph.families))
+        facts = self.builder.sizes.choose_first(key, premises, are_selected)
+        return CellPlan(premises, facts=facts, quorums=self._has_quorums)
 
     def _suggest_all(self, key: CellKey) -> CellPlan:
         plan = self._suggest(key, self._all, are_selected=False)
-        return replace(plan, assumptions=frozenset(self._builder.scope.optional))
+        return replace(plan, assumptions=self._list_harmless_assumptions())
 
     def _suggest_fewest(self, key: CellKey) -> CellPlan:
         premises = self._graph.plans[key].premises

@@ -24,19 +24,20 @@ _UNBOUNDED_DIVISOR: Final = 10
 
 def find_violations(
     context: QuestionContext,
-    system: TransitionSystem,
+    only_model: bool,
     checks: Sequence[Check],
     max_states: int,
     violated: Callable[[ModelAnswer], None],
 ) -> None:
     """Explore the TLC model and then small instances, and call ``violated`` once for each false check.
 
-    system      the subject's system with all assumptions.
+    only_model  whether to leave out the small instances if there is a model.
     max_states  the number of states in each exploration.
 
     Raises KeyboardInterrupt.
     """
-    open_ = set(checks)
+    open_, system = set(checks), context.assume_model()[0]
+    is_only_model = only_model and context.subject.model is not None
 
     def report(check: Check, finding: Finding) -> None:
         if check in open_ and finding.status is Status.VIOLATED and finding.violation is not None:
@@ -51,7 +52,7 @@ def find_violations(
     for group, limit in ((bounded, max_states), (unbounded, max(max_states // _UNBOUNDED_DIVISOR, 1))):
         if group and context.subject.model is not None:
             _check_model(context, group, limit, report)
-        if left := [check for check in group if check in open_]:
+        if not is_only_model and (left := [check for check in group if check in open_]):
             show_status()
             check_small_instances(system, left, limit, on_violation=report, on_explored=show_status)
 

@@ -9,16 +9,24 @@ from pathlib import Path
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.subject import Question, Subject, list_state_predicates, read_subject
+from tlaverify.induction.question.subject import (
+    Question,
+    Subject,
+    list_state_predicates,
+    open_subject,
+    refuse_free_choices,
+)
 from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
-from tlaverify.kernel.term import Level, Term
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Level, Term, conjunction, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
 
 
 def read_candidate(
@@ -28,9 +36,10 @@ def read_candidate(
     lemmas = [split_lemma(text) for text in question.lemmas]
     hints = tuple(formula for _, formula in lemmas)
     question = replace(question, hints=hints, property_flag="--invariant", hint_flag="--lemma")
-    subject = read_subject(question, workspace, options.roots)
+    subject = open_subject(question, workspace, options.roots)
     invariants = _list_invariants(question, subject)
     subject = with_own_init(subject, [formula for _, formula in invariants], bool(question.specification))
+    refuse_free_choices(subject)
     _require_new_module(options.proof_file, subject)
     context = QuestionContext(
         question,
@@ -40,6 +49,7 @@ def read_candidate(
         options.roots,
         proof_file=options.proof_file,
         status=options.status,
+        assumes_switches=True,
     )
     system, additions = context.assume_model()
     require_new_names(question.lemmas, system.module, workspace)
@@ -92,3 +102,17 @@ def _require_predicates(question: Question, system: TransitionSystem, lemmas: Se
             hint = "a lemma has no primes and no temporal operators"
             message = f"--lemma {text}: this is not a state predicate"
             raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
+
+
+def list_initialisers(system: TransitionSystem) -> tuple[str, ...]:
+    """The predicates such as ``ConstInit == N = 3``, unless one of them is assumed."""
+    constants = {ref(constant) for constant in system.constants if not constant.arity}
+    found = []
+    for symbol, definition in system.own.items():
+        if symbol.arity or symbol.level is not Level.CONSTANT or "init" not in symbol.name.lower():
+            continue
+        parts = all_conjuncts(definition.body, system.own)
+        if any(is_builtin_of(part, ("=", "\\in")) and part.args[0] in constants for part in parts):
+            found.append(symbol)
+    assumed = symbols_in(conjunction(system.assumed), system.own)
+    return () if assumed.keys() & found else tuple(symbol.name for symbol in found)

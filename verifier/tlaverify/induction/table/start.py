@@ -8,13 +8,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from tlaverify.induction.premises.shapes import list_assigned
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Level, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.model import own_spec
 from tlaverify.models.systems.system import TransitionSystem
@@ -66,4 +68,16 @@ def _list_parts(formula: Term, system: TransitionSystem) -> set[Term]:
             found.add(canonical(part))
         if isinstance(part, Bind) and part.binder is Binder.EXISTS:
             found |= _list_parts(open_bind(part)[1], system)
+    return found
+
+
+def list_generated(subject: Subject) -> dict[Symbol, Term]:
+    """The n of each variable that the start of Apalache's step draws with ``Gen(n)``."""
+    system, found = subject.system, {}
+    for variable, value in list_assigned(system, subject.step_start or builtin("TRUE")).items():
+        head = unfold_head(value, system.own)
+        while isinstance(head, Bind) and head.binder is Binder.FUNCTION:
+            head = unfold_head(head.body, system.own)
+        if isinstance(head, Apply) and name_in_tlc(head.op) == ("Apalache", "Gen") and not head.free:
+            found[variable] = head.args[0]
     return found

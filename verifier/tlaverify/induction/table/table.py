@@ -2,35 +2,33 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
-from typing import Final, Literal, TypeAlias
+from typing import Final, TypeAlias
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.finite.constants import FixedConstants
+from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.question.subject import Question, Subject
+from tlaverify.induction.table.columns import Column
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.decision import ModelAnswer
-from tlaverify.models.systems.system import Action, TransitionSystem
 
 NOT_REACHED: Final = "not reached"
 """The reason of a cell that no solver had tried when the run was interrupted."""
-
-
-@dataclass(frozen=True, slots=True)
-class Column:
-    """The initial predicate, an action, or the stuttering step. Names are unique in a table."""
-
-    name: str
-    kind: Literal["init", "action", "stuttering"]
-    action: Action | None = None
+NOT_TRIED: Final = "not tried"
+"""The reason of a cell whose proof was skipped: another has a counterexample, or the user chose others."""
 
 
 class CellStatus(Enum):
     """The answers in a cell. The values are their names in JSON."""
 
     PROVED = "proved"
+    HOLDS = "holds"
+    """It holds for the fixed constants, and nothing was cut or guessed."""
+    BOUNDED = "bounded"
+    """It has no counterexample for the fixed constants within some bounds."""
     COUNTEREXAMPLE = "counterexample"
     UNKNOWN = "unknown"
 
@@ -46,7 +44,11 @@ class Cell:
     formula     the statement of the cell as TLA+ text.
     premises    the names of the conjuncts that the proof assumes before the step.
     refutation  a state or a step that the evaluator has confirmed.
-    reason      why the answer is unknown.
+    reason      why the cell is not proved; empty if it is, or if the question needs no proof.
+    bounds      those of a BOUNDED cell, in words.
+    reads       the variables that the conjunct or the action reads.
+    is_new      whether the last round had no counterexample here.
+    lemma       for an open cell, the name of the LEMMA that states it in the proof module.
     """
 
     conjunct: str
@@ -56,6 +58,23 @@ class Cell:
     premises: tuple[str, ...] = ()
     refutation: Refutation | None = None
     reason: str = ""
+    bounds: tuple[str, ...] = ()
+    reads: tuple[str, ...] = ()
+    is_new: bool = True
+    lemma: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"{self.conjunct}/{self.column.name}"
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it has neither a counterexample, nor an answer that is as strong as the question."""
+        return bool(self.reason)
+
+    @property
+    def was_skipped(self) -> bool:
+        return self.reason in (NOT_REACHED, NOT_TRIED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +128,8 @@ class Inductiveness(Enum):
     """What a table amounts to. The values are their names in JSON."""
 
     INDUCTIVE = "inductive"
+    HOLDS = "holds"
+    """The question is only about the model, and every cell holds there, within the user's own bounds."""
     VACUOUS = "vacuous"
     """The candidate is proved inductive, but the specification seems to have no initial state."""
     STEP_ONLY = "step only"
@@ -128,8 +149,14 @@ class InductionTable:
     title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.
     invariants   the names of the definitions in the candidate.
     assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
-    untyped      the variables to which the candidate gives no type.
-    types        the flag and the value that would add a type invariant; empty if none is known.
+    untyped      the variables that have no type.
+    added_types  the name of the row with the types that the candidate lacks; empty if there is none.
+    constants    the values for which the cells were decided.
+    only_model   whether the question is only about these constants.
+    is_answered  whether no cell is open or false, and the certificate holds for those that are proved.
+    draft        the text of the proof module with a LEMMA for each unproved cell, if a proof was wanted.
+    mended       the cells that have lost the last round's counterexample; None in a first round.
+    initialisers  the module's predicates such as ConstInit that the question does not assume.
     unsaid       assumptions that such specifications often take for granted, and that this one lacks.
     proof        the text of the proof module; None unless every cell is proved, the certificate holds,
                  and the TLC model has no violation.
@@ -150,7 +177,13 @@ class InductionTable:
     claim: InvarianceClaim
     assumptions: tuple[tuple[str, str], ...] = ()
     untyped: tuple[str, ...] = ()
-    types: tuple[str, ...] = ()
+    added_types: str = ""
+    constants: FixedConstants = field(default_factory=FixedConstants)
+    only_model: bool = False
+    is_answered: bool = False
+    draft: str | None = None
+    mended: tuple[str, ...] | None = None
+    initialisers: tuple[str, ...] = ()
     unsaid: tuple[str, ...] = ()
     proof: str | None = None
     objection: str = ""
@@ -173,9 +206,21 @@ class InductionTable:
     def replaced(self) -> tuple[str, ...]:
         return self.in_model.replaced
 
+    @property
+    def cells(self) -> list[Cell]:
+        return [cell for row in self.rows for cell in row.cells]
+
+    @property
+    def bounds(self) -> tuple[str, ...]:
+        return deduplicate(bound for cell in self.cells for bound in cell.bounds)
+
+    @property
+    def passes(self) -> bool:
+        return self.conclusion in (Inductiveness.INDUCTIVE, Inductiveness.HOLDS)
+
     def select_cells(self, status: CellStatus) -> Iterator[Cell]:
         """The cells with this status, row by row."""
-        return (cell for row in self.rows for cell in row.cells if cell.status is status)
+        return (cell for cell in self.cells if cell.status is status)
 
     @property
     def conclusion(self) -> Inductiveness:
@@ -183,23 +228,13 @@ class InductionTable:
             return Inductiveness.INTERRUPTED
         if self.false_names or self.in_model.violated:
             return Inductiveness.FALSE
-        if self.proof is not None and self.step_only:
+        if self.is_answered and self.step_only:
             return Inductiveness.STEP_ONLY
-        if self.proof is not None and self.in_model.failure:
+        if self.is_answered and self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED
-        if self.proof is not None:
-            return Inductiveness.VACUOUS if self.vacuous else Inductiveness.INDUCTIVE
+        if self.is_answered and self.vacuous:
+            return Inductiveness.VACUOUS
+        if self.is_answered:
+            return Inductiveness.HOLDS if self.only_model else Inductiveness.INDUCTIVE
         refuted = any(self.select_cells(CellStatus.COUNTEREXAMPLE))
         return Inductiveness.NOT_INDUCTIVE if refuted else Inductiveness.UNKNOWN
-
-
-def list_columns(system: TransitionSystem) -> tuple[Column, ...]:
-    """Init, the actions and the stuttering step. Actions with the same name are numbered."""
-    total = Counter(["Init", "stuttering", *(action.name for action in system.actions)])
-    seen: Counter[str] = Counter()
-    actions = []
-    for action in system.actions:
-        seen[action.name] += 1
-        number = f"#{seen[action.name]}" if total[action.name] > 1 else ""
-        actions.append(Column(action.name + number, "action", action))
-    return Column("Init", "init"), *actions, Column("stuttering", "stuttering")

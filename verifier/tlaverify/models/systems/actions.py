@@ -68,9 +68,17 @@ def above_actions(
     relation: Term, actions: Iterable[Action], definitions: Mapping[Symbol, Definition]
 ) -> list[Symbol]:
     """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
-    named = {part.op for a in actions for part in conjuncts(a.formula) if isinstance(part, Apply)}
+    named = {symbol for action in actions for symbol in _list_calls(action.formula)}
     above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
     return [s for s in symbols_in(relation, above) if s in above]
+
+
+def _list_calls(formula: Term) -> Iterator[Symbol]:
+    for part in conjuncts(formula):
+        if isinstance(part, Apply):
+            yield part.op
+        elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
+            yield from _list_calls(part.body)
 
 
 def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
@@ -108,7 +116,8 @@ class _Splitter:
             place = (definition and definition.place) or self._place
             body = unfold_head(term, self._definitions)
             if definition and not definition.recursive and self._groups(body):
-                yield from self.split(body, bounds, term.op)
+                inner = list(self.split(body, bounds, term.op))
+                yield from inner if len(inner) > 1 else (replace(a, wrapper=term.op.name) for a in inner)
             else:
                 yield Action(term.op.name, bounds, term, place)
         elif (call := self._guarded(term, bounds)) is not None:

@@ -26,12 +26,14 @@ class Action:
                 variables, free in ``formula`` and in later domains.
     formula     as the module writes it: ``Phase1a(b)``.
     place       the place of the definition, or of the formula if it has no name.
+    wrapper     the outermost definition that has no other action, if it is not ``name``.
     """
 
     name: str
     parameters: tuple[Bound, ...]
     formula: Term
     place: Place = field(compare=False)
+    wrapper: str = field(default="", compare=False)
 
     @property
     def closed(self) -> Term:

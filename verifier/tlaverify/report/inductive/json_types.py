@@ -47,6 +47,7 @@ class CellJson:
     formula: str
     premises: Sequence[str]
     reason: str
+    bounds: Sequence[str]
     counterexample: CounterexampleJson | None
     next: Suggestion | None
 
@@ -92,6 +93,9 @@ class TableJson:
     lemmas: Sequence[str]
     assumptions: Sequence[AssumptionJson]
     untyped: Sequence[str]
+    added_types: str | None
+    constants: str
+    round: str
     columns: Sequence[ColumnJson]
     conjuncts: Sequence[RowJson]
     objection: str
@@ -116,6 +120,9 @@ def describe_table(table: InductionTable, written: str | None = None) -> TableJs
         lemmas=table.question.lemmas,
         assumptions=[AssumptionJson(name, formula) for name, formula in table.assumptions],
         untyped=table.untyped,
+        added_types=table.added_types or None,
+        constants=table.constants.describe(),
+        round=words.describe_round(table),
         columns=[ColumnJson(column.name, column.kind) for column in table.columns],
         conjuncts=[_describe_row(table, row) for row in table.rows],
         objection=table.objection,
@@ -156,8 +163,9 @@ def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
         formula=cell.formula,
         premises=cell.premises,
         reason=cell.reason,
+        bounds=cell.bounds,
         counterexample=_describe_counterexample(cell),
-        next=None if cell.status is CellStatus.PROVED else as_suggestion(words.cell_next_step(table, cell)),
+        next=as_suggestion(words.cell_next_step(table, cell)) if cell.is_open or cell.refutation else None,
     )
 
 

@@ -20,15 +20,24 @@ _MAX_UPRIGHT_COLUMNS: Final = 9
 """With more columns than this, the names of the actions are written vertically."""
 _VERDICTS: Final = {
     CellStatus.PROVED: "proved",
+    CellStatus.HOLDS: "conditional",
+    CellStatus.BOUNDED: "partial",
     CellStatus.COUNTEREXAMPLE: "refuted",
     CellStatus.UNKNOWN: "unknown",
 }
 _CONCLUSIONS: Final = {
     Inductiveness.INDUCTIVE: "proved",
+    Inductiveness.HOLDS: "conditional",
     Inductiveness.FALSE: "refuted",
     Inductiveness.NOT_INDUCTIVE: "refuted",
 }
-_MEANINGS: Final = {"proved": "proved", "refuted": "counterexample to induction", "unknown": "unknown"}
+_MEANINGS: Final = {
+    "proved": "proved",
+    "conditional": "holds for these constants",
+    "partial": "no counterexample within the bounds",
+    "refuted": "counterexample to induction",
+    "unknown": "unknown",
+}
 
 
 def table_page(table: InductionTable | None, diagnostics: Sequence[Diagnostic] = ()) -> str:
@@ -104,9 +113,13 @@ def _row(number: int, row: ConjunctRow) -> Html:
 def _cell(target: str, cell: Cell) -> Html:
     verdict, headline = _VERDICTS[cell.status], words.cell_headline(cell)
     mark = _mark(verdict, headline)
-    if cell.status is CellStatus.PROVED:
+    if not _is_explained(cell):
         return tag("td", mark, title=cell.formula)
     return tag("td", tag("a", mark, href=target), title=headline, class_=f"open v-{verdict}")
+
+
+def _is_explained(cell: Cell) -> bool:
+    return cell.refutation is not None or (cell.is_open and not cell.was_skipped)
 
 
 def _findings(table: InductionTable) -> Iterator[Html]:
@@ -126,11 +139,16 @@ def _findings(table: InductionTable) -> Iterator[Html]:
             )
     for number, row in enumerate(table.rows):
         for column, cell in enumerate(row.cells):
-            if cell.status is not CellStatus.PROVED:
+            if _is_explained(cell):
                 yield tag(
                     "section",
                     tag("h3", words.cell_headline(cell)),
-                    tag("pre", "\n".join(words.cell_details(cell, _WIDTH)).strip("\n")),
+                    tag(
+                        "pre",
+                        "\n".join(words.cell_details(cell, _WIDTH, words.describe_constants(table))).strip(
+                            "\n"
+                        ),
+                    ),
                     _next(words.cell_next_step(table, cell)),
                     id=f"c{number}-{column}",
                     class_=f"finding v-{_VERDICTS[cell.status]}",

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from tlaverify.induction.table.table import (
     NOT_REACHED,
+    NOT_TRIED,
     Cell,
     CellStatus,
     ConjunctRow,
@@ -16,24 +17,48 @@ from tlaverify.induction.table.table import (
 )
 from tlaverify.report.inductive import words
 
-_WORDS: Final = {CellStatus.PROVED: "ok", CellStatus.COUNTEREXAMPLE: "CTI", CellStatus.UNKNOWN: "?"}
-_LEGEND: Final = "ok: proved   CTI: counterexample to induction   ?: unknown"
-_NOT_REACHED: Final = "-"
-_MARKS: Final = {CellStatus.PROVED: ".", CellStatus.COUNTEREXAMPLE: "X", CellStatus.UNKNOWN: "?", None: "-"}
+_WORDS: Final = {
+    CellStatus.PROVED: "ok",
+    CellStatus.HOLDS: "holds",
+    CellStatus.BOUNDED: "bound",
+    CellStatus.COUNTEREXAMPLE: "CTI",
+    CellStatus.UNKNOWN: "",
+}
+_LEGEND: Final = {
+    "ok": "proved",
+    "holds": "holds for these constants",
+    "bound": "no counterexample within the bounds",
+    "CTI": "counterexample to induction",
+    "?": "unknown",
+}
+_SKIPPED: Final = "-"
+_MARKS: Final = {
+    CellStatus.PROVED: ".",
+    CellStatus.HOLDS: "h",
+    CellStatus.BOUNDED: "b",
+    CellStatus.COUNTEREXAMPLE: "X",
+    CellStatus.UNKNOWN: "?",
+    None: "-",
+}
 _FALSE: Final = " (false)"
-_MAX_DETAILS: Final = 3
+MAX_DETAILS: Final = 3
 """The number of traces and open cells that are printed in full, unless all are wanted."""
 
 
 def table_text(
-    table: InductionTable, width: int, verbose: bool = False, quiet: bool = False
+    table: InductionTable,
+    width: int,
+    verbose: bool = False,
+    quiet: bool = False,
+    printed: Collection[str] = (),
 ) -> Iterator[str]:
     """The details of the open cells, then the table, the conclusion and the next step.
 
     verbose  whether to print the details of all open cells.
     quiet    whether to leave out the rows whose cells are all proved.
+    printed  the names of the cells whose details the user has seen already.
     """
-    yield from _details(table, width, verbose)
+    yield from _details(table, width, verbose, printed)
     rows = [r for r in table.rows if not quiet or r.is_false or any(_is_open(cell) for cell in r.cells)]
     for row in (row for row in rows if not row.defined):
         inline = "\n" not in row.formula and len(row.name) + len(row.formula) + 4 <= width
@@ -47,6 +72,7 @@ def table_text(
         label = f"assumed ({name})" if name else "assumed"
         yield from textwrap.wrap(f"{label}: {formula}", width, subsequent_indent="  ")
     yield from textwrap.wrap(words.summary(table), width)
+    yield from textwrap.wrap(words.describe_round(table), width, subsequent_indent="  ")
     for note in words.notes(table):
         yield from textwrap.wrap(f"note: {note}", width, subsequent_indent="  ")
 
@@ -65,9 +91,11 @@ def grid_lines(table: InductionTable, rows: Sequence[ConjunctRow], width: int) -
     labels = [row.name + _FALSE * row.is_false for row in rows]
     left = max(map(len, labels)) + 2
     heads = {i: table.columns[i].name for i in shown}
-    numbered = left + sum(max(len(head), 3) + 2 for head in heads.values()) > width
+    marks = [[_word(cell, table) for cell in row.cells] for row in rows]
+    least = [max(3, *(len(row[i]) for row in marks)) for i in shown]
+    numbered = left + sum(max(len(head), least[i]) + 2 for i, head in heads.items()) > width
     heads = {i: str(i) if numbered and i else head for i, head in heads.items()}
-    sizes = {i: max(len(head), 3) + (1 if numbered else 2) for i, head in heads.items()}
+    sizes = {i: max(len(head), least[i]) + (1 if numbered else 2) for i, head in heads.items()}
     blocks: list[list[int]] = [[]]
     for i in shown:
         if blocks[-1] and left + sum(sizes[j] for j in (*blocks[-1], i)) > width:
@@ -75,14 +103,16 @@ def grid_lines(table: InductionTable, rows: Sequence[ConjunctRow], width: int) -
         blocks[-1].append(i)
     for block in blocks:
         yield " " * left + "".join(heads[i].rjust(sizes[i]) for i in block)
-        for label, row in zip(labels, rows, strict=True):
-            yield f"  {label}".ljust(left) + "".join(_word(row.cells[i]).rjust(sizes[i]) for i in block)
+        for label, row in zip(labels, marks, strict=True):
+            yield f"  {label}".ljust(left) + "".join(row[i].rjust(sizes[i]) for i in block)
         if numbered:
             names = "  ".join(f"{i}={table.columns[i].name}" for i in block if i)
             yield from ("", *textwrap.wrap(names, width, initial_indent="  ", subsequent_indent="  "))
         yield ""
-    if any(_is_open(cell) for row in rows for cell in row.cells):
-        legend = f"{_LEGEND}   {_NOT_REACHED}: not reached" if table.interrupted else _LEGEND
+    used = " ".join(word for row in marks for word in row)
+    meanings = {**_LEGEND, _SKIPPED: NOT_REACHED if table.interrupted else NOT_TRIED}
+    if any(cell.status is not CellStatus.PROVED for row in rows for cell in row.cells):
+        legend = "   ".join(f"{word}: {meaning}" for word, meaning in meanings.items() if word in used)
         yield from (*textwrap.wrap(legend, width, initial_indent="  ", subsequent_indent="  "), "")
 
 
@@ -92,26 +122,39 @@ def live_lines(cells: LiveCells) -> Iterator[str]:
     for name, row in cells.items():
         yield f"  {name:{left}}  {''.join(_MARKS[status] for status in row)}"
     if cells:
-        yield "  . proved   X counterexample   ? open   - not reached"
+        yield "  . proved   h holds   b bounded   X counterexample   ? open   - not reached"
 
 
-def _word(cell: Cell) -> str:
-    return _NOT_REACHED if cell.reason == NOT_REACHED else _WORDS[cell.status]
+def _word(cell: Cell, table: InductionTable) -> str:
+    """A question mark says that a proof has failed."""
+    if cell.was_skipped:
+        return _WORDS[cell.status] or _SKIPPED
+    has_failed = cell.status is CellStatus.UNKNOWN or (cell.is_open and not table.only_model)
+    return _WORDS[cell.status] + "?" * has_failed
 
 
 def _is_open(cell: Cell) -> bool:
-    return cell.status is not CellStatus.PROVED
+    return cell.is_open or cell.refutation is not None
 
 
-def _details(table: InductionTable, width: int, verbose: bool) -> Iterator[str]:
+def cell_lines(cell: Cell, width: int, verbose: bool, constants: str = "") -> list[str]:
+    return [
+        *textwrap.wrap(words.cell_headline(cell), width),
+        *words.cell_details(cell, width, constants, verbose),
+    ]
+
+
+def _details(table: InductionTable, width: int, verbose: bool, printed: Collection[str]) -> Iterator[str]:
     """Traces first, because a false conjunct makes its counterexamples to induction uninteresting."""
     false = {row.name for row in table.rows if row.violated is not None}
     violated = (*(row.violated for row in table.rows if row.violated), *table.in_model.violated)
     parts = [words.violation_details(answer, width) for answer in violated]
-    for cell in (*table.select_cells(CellStatus.COUNTEREXAMPLE), *table.select_cells(CellStatus.UNKNOWN)):
-        if (verbose or cell.conjunct not in false) and not (table.interrupted and cell.refutation is None):
-            parts.append([*textwrap.wrap(words.cell_headline(cell), width), *words.cell_details(cell, width)])
-    full = len(parts) if verbose else _MAX_DETAILS
+    full = min(len(parts), MAX_DETAILS)
+    for cell in words.list_findings(table):
+        is_wanted = (verbose or cell.conjunct not in false) and not (table.interrupted and cell.is_open)
+        if is_wanted and cell.name not in printed:
+            parts.append(cell_lines(cell, width, verbose, words.describe_constants(table)))
+    full = len(parts) if verbose else max(full, MAX_DETAILS - len(printed))
     for part in parts[:full]:
         yield from (*part, "")
     if parts[full:]:

@@ -4,18 +4,35 @@ from __future__ import annotations
 
 import shlex
 import textwrap
+from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Final
 
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
 from tlaverify.induction.table.lemmas import split_lemma
-from tlaverify.induction.table.table import NOT_REACHED, Cell, CellStatus, InductionTable, Inductiveness
+from tlaverify.induction.table.table import (
+    NOT_REACHED,
+    NOT_TRIED,
+    Cell,
+    CellStatus,
+    InductionTable,
+    Inductiveness,
+)
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.report.answers.violations import violation_lines
 from tlaverify.report.sizes import describe_sizes
+
+_COUNTED: Final = {
+    CellStatus.PROVED: "proved",
+    CellStatus.HOLDS: "hold for these constants",
+    CellStatus.BOUNDED: "hold within bounds",
+    CellStatus.COUNTEREXAMPLE: "with a counterexample",
+    CellStatus.UNKNOWN: "unknown",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,26 +53,69 @@ def title(table: InductionTable) -> str:
 
 def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
-    proved, refuted, unknown = (len([*table.select_cells(status)]) for status in CellStatus)
-    parts = [f"{proved} of {proved + refuted + unknown} cells proved"]
-    if refuted:
-        parts.append(f"{refuted} with a counterexample")
-    untried = sum(cell.reason == NOT_REACHED for cell in table.select_cells(CellStatus.UNKNOWN))
-    if unknown > untried:
-        parts.append(f"{unknown - untried} unknown")
-    if untried:
-        parts.append(f"{untried} {NOT_REACHED}")
+    sizes = describe_sizes(table.fixed_sizes) if table.proof else describe_constants(table)
     conclusion = {
-        Inductiveness.INDUCTIVE: f"the invariant is inductive {describe_sizes(table.fixed_sizes)}",
+        Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
+        Inductiveness.HOLDS: _describe_holding(table),
         Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
         Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
-        Inductiveness.UNKNOWN: table.objection or "it is not known whether the invariant is inductive",
+        Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
-    return f"{conclusion} ({', '.join(parts)})"
+    return f"{conclusion} ({_count_cells(table)})"
+
+
+def _count_cells(table: InductionTable) -> str:
+    cells = table.cells
+    counts = Counter(
+        c.reason if c.was_skipped and c.status is CellStatus.UNKNOWN else _COUNTED[c.status] for c in cells
+    )
+    first = _COUNTED[
+        CellStatus.HOLDS
+        if table.only_model or (table.is_answered and not counts["proved"])
+        else CellStatus.PROVED
+    ]
+    others = (word for word in (*_COUNTED.values(), NOT_TRIED, NOT_REACHED) if word != first and counts[word])
+    return ", ".join(
+        (f"{counts[first]} of {len(cells)} cells {first}", *(f"{counts[w]} {w}" for w in others))
+    )
+
+
+def describe_constants(table: InductionTable) -> str:
+    """``for N = 3 (Lock.cfg)``."""
+    if values := table.constants.describe():
+        return f"for {values}"
+    return describe_sizes(table.fixed_sizes, "the module as it is")
+
+
+def _describe_holding(table: InductionTable) -> str:
+    if table.bounds:
+        return f"there is no counterexample {describe_constants(table)} within {enumerated(table.bounds)}"
+    return f"the invariant is inductive {describe_constants(table)}"
+
+
+def _describe_doubt(table: InductionTable) -> str:
+    doubt = "it is not known whether the invariant is inductive"
+    if table.objection or any(table.select_cells(CellStatus.UNKNOWN)):
+        return table.objection or doubt
+    if table.bounds:
+        return f"{doubt}, but it has no counterexample within the bounds"
+    return f"{doubt} in general, but it is {describe_constants(table)}"
+
+
+def describe_round(table: InductionTable) -> str:
+    """What has changed since the last run; empty if there was none, or no counterexample in either."""
+    refuted = list(table.select_cells(CellStatus.COUNTEREXAMPLE))
+    groups = {
+        "fixed": table.mended,
+        "new counterexamples": [cell.name for cell in refuted if cell.is_new],
+        "still failing": [cell.name for cell in refuted if not cell.is_new],
+    }
+    parts = [f"{label}: {', '.join(names)}" for label, names in groups.items() if names]
+    return f"since the last run, {'; '.join(parts)}" if parts and table.mended is not None else ""
 
 
 def _falsehood(table: InductionTable) -> str:
@@ -99,11 +159,30 @@ def notes(table: InductionTable) -> Iterator[str]:
     for why in dict.fromkeys(why for _, why in table.left_out):
         yield f"not checked: {enumerated([name for name, own in table.left_out if own == why])} ({why})"
     yield from filter(None, [types_note(table)])
+    yield from _list_limits(table)
+
+
+def _list_limits(table: InductionTable) -> Iterator[str]:
+    constants = table.constants
+    decided = [cell for cell in table.cells if cell.status in (CellStatus.HOLDS, CellStatus.BOUNDED)]
+    if table.added_types:
+        yield f"the row {table.added_types} adds the missing types, and is checked like the others"
+    if decided and not table.passes:
+        origin = "" if constants.is_given else ", which no model gives"
+        yield f"the cells were decided {describe_constants(table)}{origin}"
+        if table.bounds:
+            yield f"the bounds are: {'; '.join(table.bounds)}"
+    if constants.replaced and (decided or table.only_model):
+        yield f"the results for these constants use {constants.model}'s {enumerated(constants.replaced)}"
+    if untried := sum(cell.reason == NOT_TRIED for cell in decided):
+        yield f"costly proofs were {NOT_TRIED} for {untried} of the cells; --only ROW/ACTION tries one"
+    if table.initialisers and not table.passes and not constants.is_given:
+        yield f"{enumerated(table.initialisers)} would fix the constants; name one with --cinit"
 
 
 def types_note(table: InductionTable) -> str:
     """A sentence about the variables without a type; empty if there are none, or if no cell is open."""
-    if not table.untyped or all(cell.status is CellStatus.PROVED for row in table.rows for cell in row.cells):
+    if not table.untyped or not any(cell.is_open or cell.refutation for cell in table.cells):
         return ""
     return (
         f"the invariant gives no type to {enumerated(table.untyped)}: a step may start from any value, "
@@ -116,6 +195,15 @@ def next_step(table: InductionTable) -> NextStep:
     conclusion = table.conclusion
     if conclusion is Inductiveness.INDUCTIVE:
         return NextStep("write the proof module", command(table, "--write"))
+    if conclusion is Inductiveness.HOLDS:
+        return NextStep("prove it for all constants", command(replace(table, only_model=False)))
+    if (
+        table.initialisers
+        and not table.constants.is_given
+        and not table.is_answered
+        and not table.interrupted
+    ):
+        return NextStep("assume the module's constants", command(table, "--cinit", table.initialisers[0]))
     if conclusion is Inductiveness.STEP_ONLY:
         return NextStep("define the real initial predicate as Init, or name it with --init")
     if conclusion is Inductiveness.VACUOUS:
@@ -131,9 +219,7 @@ def next_step(table: InductionTable) -> NextStep:
         if table.in_model.violated:
             return NextStep(f"correct {names}, the specification or the configuration's replacements")
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
-    if types_note(table) and table.types:
-        return NextStep("add the type invariant", command(table, *table.types))
-    cells = (*table.select_cells(CellStatus.COUNTEREXAMPLE), *table.select_cells(CellStatus.UNKNOWN))
+    cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]
     return (
         cell_next_step(table, cells[0])
         if cells
@@ -141,13 +227,26 @@ def next_step(table: InductionTable) -> NextStep:
     )
 
 
+def list_findings(table: InductionTable) -> list[Cell]:
+    """The cells to explain: the counterexamples, the new ones first, and then the open cells."""
+    refuted = sorted(table.select_cells(CellStatus.COUNTEREXAMPLE), key=lambda cell: not cell.is_new)
+    open_ = (cell for cell in table.cells if cell.is_open and not cell.was_skipped)
+    return [*refuted, *(cell for cell in open_ if not table.only_model or cell.status is CellStatus.UNKNOWN)]
+
+
 def cell_next_step(table: InductionTable, cell: Cell) -> NextStep:
     """What to do about an open cell."""
-    if cell.status is CellStatus.UNKNOWN:
+    if cell.reason == NOT_TRIED:
+        return NextStep("check all cells, once none has a counterexample", command(table))
+    if cell.is_open and table.only_model:
+        if not table.constants.is_given:
+            return NextStep("give the constants values, in a TLC configuration or with --set NAME=VALUE")
+        return NextStep(
+            "prove it for all constants, without bounds", command(replace(table, only_model=False))
+        )
+    if cell.is_open:
         if cell.reason.startswith(UNREADABLE):
             return NextStep("rename the definition or the lemma that conflicts with a name in the proof")
-        if table.types and not table.interrupted:
-            return NextStep("add the type invariant", command(table, *table.types))
         if table.unsaid:
             flags = (word for formula in table.unsaid for word in ("--assume", formula))
             return NextStep("the proof may need an assumption that the module lacks", command(table, *flags))
@@ -192,6 +291,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
             str(question.file),
             *words,
             *question.overrides.flags(),
+            *(["--fixed-constants"] if table.only_model and not infer else []),
             *more,
         ]
     )
@@ -201,7 +301,7 @@ def cell_headline(cell: Cell) -> str:
     """``Enter(p2) breaks Mutex``."""
     if cell.refutation is None:
         claim = "implies" if cell.column.kind == "init" else "preserves"
-        doubt = "" if cell.status is CellStatus.PROVED else "it is not known whether "
+        doubt = "it is not known whether " if cell.is_open else ""
         return f"{doubt}{cell.column.name} {claim} {cell.conjunct}"
     action = cell.refutation.reading.action
     if cell.column.kind == "init" or action is None:
@@ -209,12 +309,30 @@ def cell_headline(cell: Cell) -> str:
     return f"{action_text(action)} breaks {cell.conjunct}"
 
 
-def cell_details(cell: Cell, width: int) -> Iterator[str]:
-    """The counterexample of a cell, or its formula and the reason why it is unknown."""
+def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = False) -> Iterator[str]:
+    """The counterexample of a cell, or its formula and the reason why it is open.
+
+    constants  those for which the cells were decided, from ``describe_constants``.
+    whole      whether to show the variables that the cell does not read, too.
+    """
     if cell.refutation is None:
         yield from ("", *wrap_text(cell.formula, width, 2, 2), "", *wrap_text(cell.reason, width, 2))
+        if cell.status is CellStatus.HOLDS:
+            yield from wrap_text(f"it holds {constants}", width, 2)
+        elif cell.status is CellStatus.BOUNDED:
+            yield from wrap_text(
+                f"it has no counterexample {constants} within these bounds: {'; '.join(cell.bounds)}",
+                width,
+                2,
+            )
         return
     reading = cell.refutation.reading
+    shown = {*cell.reads, *(name for name, _ in reading.changed())}
+    if not whole and shown:
+        before, after = (
+            tuple(pair for pair in state if pair[0] in shown) for state in (reading.before, reading.after)
+        )
+        reading = replace(reading, before=before, after=after)
     lines = reading_lines(reading, width)
     if reading.forgotten is not None:
         yield from wrap_text(headline(reading), width, 2)

@@ -25,6 +25,7 @@ from tlaverify.induction.engine.turns import (
     note_progress,
     pause,
 )
+from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject, read_subject
@@ -382,7 +383,8 @@ class _Session:
             proof_file=options.proof_file,
             status=listener.status,
             cache=options.cache,
-            with_switches=not self._question.assumed,
+            # In a large system, a second search costs too much.
+            assumes_switches=not self._question.assumed and is_large(self._subject.system),
         )
         return InvariantSearch(
             context,

@@ -41,12 +41,15 @@ def small_instances(
     size: int,
     given: Constants | None = None,
     sizes: Mapping[Symbol, int] | None = None,
+    *,
+    explores: bool = True,
 ) -> tuple[Instance, ...]:
     """Instances with small constants under which no ASSUME is false: sets have ``size`` elements.
 
     given  the constants whose values are already known.
     sizes  other sizes for single constants: the number of elements of a set, or the value of a number.  For a
            constant with few possible values, it says which value comes first.
+    explores  whether to prefer constants whose states can be explored.  If not, there is one instance.
 
     A family of sets, such as quorums, is chosen in two ways.  The first instance has the largest family that
     treats all elements alike.  In the second instance, all sets of the family share one element.
@@ -54,6 +57,11 @@ def small_instances(
     States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotExplored if
     no values satisfy the ASSUMEs, or if the states cannot be explored for any of them.
     """
+    if not explores:
+        chooser = _Chooser(with_operators(system), size, given or {}, sizes or {})
+        if (first := next(chooser.choose(()), None)) is None:
+            raise chooser.refuse()
+        return (_with(chooser.system, first, size),)
     known = _CHOICE_CACHE.setdefault(system, {})
     key = size, tuple((given or {}).items()), tuple((sizes or {}).items())
     if key in known:

@@ -1,0 +1,180 @@
+"""Choose the values of the constants for which a question is decided."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from textwrap import shorten
+from typing import Final
+
+from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import ORDER, Boolean, Undefined, Value, to_text
+from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+
+_MAX_VALUATIONS: Final = 16
+"""If the assumptions allow no more values than this, all of them are checked."""
+_MAX_CANDIDATES: Final = 1_000
+_SMALL_SIZE: Final = 3
+"""Three is the least size at which a majority is neither one process nor all of them."""
+_WITHOUT_CHOICES: Final = {"Naturals", "Integers", "FiniteSets", "Sequences"}
+"""The library modules whose operators the evaluator computes without choosing."""
+
+_Values = dict[Symbol, Value]
+
+
+@dataclass(frozen=True, slots=True)
+class FixedConstants:
+    """The instances for which cells are decided.  There are none if no values were found.
+
+    is_complete  whether the assumptions allow no other values, so that a result is about the module.
+    model        the name of the TLC configuration that gives the values; else empty.
+    replaced     the definitions that this configuration replaces.
+    failure      why there are no instances.
+    """
+
+    instances: tuple[Instance, ...] = ()
+    is_complete: bool = False
+    model: str = ""
+    replaced: tuple[str, ...] = ()
+    failure: str = ""
+
+    @property
+    def is_given(self) -> bool:
+        """Whether the user has chosen the values."""
+        return self.is_complete or bool(self.model)
+
+    def describe(self) -> str:
+        """``N = 3, Op = {x, y}``; empty if the module has no constants."""
+        if len(self.instances) > 1:
+            return f"all {len(self.instances)} choices of the constants"
+        values = (
+            (c.name, to_text(i.constants[c]))
+            for i in self.instances
+            for c in i.system.constants
+            if c in i.constants
+        )
+        text = ", ".join(
+            f"{name} = {shorten(value, 50, placeholder=' ...')}" for name, value in values if name != value
+        )
+        if self.model and (text or self.replaced or not self.is_complete):
+            return f"{text} ({self.model})" if text else f"the model in {self.model}"
+        return text
+
+
+def choose_constants(
+    system: TransitionSystem, model: TlcModel | None, formula: Term, only_model: bool
+) -> FixedConstants:
+    """All values that the assumptions allow if they are few, else the model's, else small ones.
+
+    formula     what is checked.
+    only_model  whether the question is about the model.  Raises DiagnosticError if it then does not fit.
+    """
+    if not (model and only_model) and (allowed := _list_allowed(system, {})):
+        return FixedConstants(allowed, is_complete=True)
+    if model is not None:
+        try:
+            return _read_model(system, model, formula)
+        except DiagnosticError:
+            if only_model:
+                raise
+    try:
+        return FixedConstants(small_instances(system, _SMALL_SIZE, explores=False)[:1])
+    except NotExplored as error:
+        return FixedConstants(failure=error.reason)
+
+
+def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> FixedConstants:
+    try:
+        finite = model.finite(system)
+    except DiagnosticError:
+        # For Apalache, the configuration may leave some constants to a predicate such as ConstInit.
+        examples, given = model.examples(system), model.configuration
+        is_plain = {*given.values, *given.replaced, *given.cases} == {c.name for c in examples.examples}
+        if is_plain and (allowed := _list_allowed(system, dict(examples.examples))):
+            return FixedConstants(allowed, model=model.name)
+        raise
+    instance = finite.instance
+    definitions = {**system.definitions, **instance.definitions}
+    for assumed in dict.fromkeys((*system.assumed, *instance.system.assumed)):
+        if truth(assumed, interpret_instance(instance, definitions)) is False:
+            message = f"the assumption {shorten(show(assumed, ONE_LINE), 80)} is false in {model.name}"
+            raise error_at("configuration", message, model.place)
+    if finite.other_behaviours:
+        hint = "name the replacement itself with --spec"
+        raise error_at(
+            "configuration", f"{model.name} replaces the specification", model.place, hints=(hint,)
+        )
+    return FixedConstants(
+        (instance,), model=model.name, replaced=finite.replaced_in([formula, *system.assumed])
+    )
+
+
+def interpret_instance(instance: Instance, definitions: Mapping[Symbol, Definition]) -> Interpretation:
+    """The meaning of constant formulas in the instance."""
+    known = {symbol: own for symbol, own in definitions.items() if symbol not in instance.constants}
+    return FixedSystem((), known, instance.constants, instance.order).interpret({}, None, ())
+
+
+def _list_allowed(system: TransitionSystem, given: _Values) -> tuple[Instance, ...]:
+    """An instance for each solution of the assumptions; none if there may be more than a few."""
+    parts = [
+        unfold_head(p, system.own) for formula in system.assumed for p in all_conjuncts(formula, system.own)
+    ]
+    found, todo = [], [given]
+    for values in todo:  # grows during the iteration
+        closed = [part for part in parts if _list_constants(part, system) <= values.keys()]
+        truths = [_evaluate_exactly(part, system, values) for part in closed]
+        if any(isinstance(value, Boolean) and not value for value in truths):
+            continue
+        if all(constant in values for constant in system.constants):
+            found.append(values)
+            continue
+        choices = (choice for part in parts for choice in _list_choices(part, system, values))
+        if (best := min(choices, key=len, default=None)) is None or len(todo) > _MAX_CANDIDATES:
+            return ()
+        todo += best
+    return () if len(found) > _MAX_VALUATIONS else tuple(Instance(system, v, in_order=True) for v in found)
+
+
+def _list_constants(term: Term, system: TransitionSystem) -> set[Symbol]:
+    return {symbol for symbol in symbols_in(term, system.definitions) if symbol.kind is Kind.CONSTANT}
+
+
+def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iterator[list[_Values]]:
+    r"""For ``C = e``, ``C \in S`` or ``C \subseteq S``, yield the extensions of the values to C."""
+    if not is_builtin_of(part, ("=", "\\in", "\\subseteq")):
+        return
+    for left, right in (part.args, part.args[::-1]) if is_builtin(part, "=") else (part.args,):
+        constant = next((c for c in system.constants if not c.arity and ref(c) == left), None)
+        if constant is None or constant in values or not _list_constants(right, system) <= values.keys():
+            continue
+        members = {"=": builtin("{}", right), "\\subseteq": builtin("SUBSET", right)}.get(part.op.name, right)
+        if isinstance(listed := _evaluate_exactly(members, system, values), frozenset):
+            yield [{**values, constant: value} for value in ORDER.sorted(listed)]
+
+
+def _evaluate_exactly(term: Term, system: TransitionSystem, values: _Values) -> Value | None:
+    """The value, unless TLA+ leaves it open.  The evaluator alone would pick one for a CHOOSE."""
+    terms = (part for whole in reached([term], system.own) for part in subterms(whole))
+    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in terms):
+        return None
+    library = {
+        s.scope for s in symbols_in(term, system.own) if s.kind is Kind.DEFINED and s not in system.own
+    }
+    if library - _WITHOUT_CHOICES:
+        return None
+    value = evaluate(term, Interpretation(values, definitions=system.definitions))
+    return None if isinstance(value, Undefined) else tabulate(value)

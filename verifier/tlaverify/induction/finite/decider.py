@@ -1,0 +1,187 @@
+"""Share the cells of a table among the workers, and combine their answers for all instances."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.check.session.prove import Prover
+from tlaverify.induction.finite.cells import (
+    CellsTask,
+    ColumnTask,
+    ConfirmedStep,
+    FiniteAnswer,
+    FiniteResult,
+    decide_columns,
+    find_flaw,
+)
+from tlaverify.induction.finite.constants import FixedConstants
+from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
+from tlaverify.kernel.term import Symbol, Term, builtin
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall, run_calls
+
+INTERNAL_ERROR: Final = "internal error"
+"""The beginning of the reason if the encoder has raised an exception."""
+_CELLS_PER_TASK: Final = 24
+"""Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
+_BRIEF_MEMORY: Final = 200
+_BRIEF_BUDGET: Final = 0.02
+"""A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
+
+
+@dataclass(frozen=True, slots=True)
+class CellDecision:
+    """An answer.  A counterexample comes with the interpretation that confirms it."""
+
+    answer: FiniteAnswer
+    meaning: Interpretation | None = None
+
+
+@dataclass(frozen=True)
+class CellDecider:
+    """Decides the cells of a system for fixed constants.
+
+    only_model  whether the question is about the model.  If not, the module as written must confirm each
+                counterexample, too.
+    generated   for each variable that the user draws with ``Gen(n)``, the n.
+    """
+
+    system: TransitionSystem
+    constants: FixedConstants
+    prover: Prover
+    only_model: bool = False
+    generated: Mapping[Symbol, Term] = field(default_factory=dict)
+
+    @property
+    def is_decisive(self) -> bool:
+        """Whether a cell that holds for these constants needs no proof."""
+        return self.only_model or self.constants.is_complete
+
+    def decide(
+        self,
+        invariant: Mapping[str, Term],
+        keys: Sequence[CellKey],
+        on_decision: Callable[[CellKey, CellDecision], None],
+        is_brief: bool = False,
+    ) -> None:
+        """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
+
+        is_brief  whether to leave out the cells that are hard.
+        """
+        systems = self._fix_systems(invariant) if keys else []
+        if is_brief:
+            systems = [
+                replace(s, memory=min(s.memory, _BRIEF_MEMORY), budget=s.budget * _BRIEF_BUDGET)
+                for s in systems
+            ]
+        tasks = [CellsTask(s, invariant, batch, is_brief) for batch in self._split(keys) for s in systems]
+        found: dict[CellKey, dict[int, CellDecision]] = {key: {} for key in keys}
+
+        def record(index: int, key: CellKey, answer: FiniteAnswer) -> None:
+            if index not in found[key]:
+                found[key][index] = self._confirm(tasks[index], key, answer)
+                if len(found[key]) == len(systems):
+                    on_decision(key, _combine([*found[key].values()]))
+
+        def receive(index: int, result: tuple[str, int, FiniteAnswer] | CallFailure) -> None:
+            if not isinstance(result, CallFailure):
+                record(index, CellKey(result[0], result[1]), result[2])
+                return
+            reason = f"{INTERNAL_ERROR}: {result.reason}" if result.is_defect else result.reason
+            for column in tasks[index].columns:
+                for name in column.conjuncts:
+                    record(
+                        index, CellKey(name, column.number), FiniteAnswer(FiniteResult.UNKNOWN, reason=reason)
+                    )
+
+        run_calls([WorkerCall(decide_columns, task) for task in tasks], self.prover.pool, receive)
+
+    def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
+        """The decision if a step of an earlier run is still a counterexample to the cell."""
+        for system in self._fix_systems(invariant):
+            task = CellsTask(system, invariant, ())
+            if not find_flaw(task, self._make_column(key.column, [key]), key.conjunct, step):
+                decision = self._confirm(task, key, FiniteAnswer(FiniteResult.COUNTEREXAMPLE, step=step))
+                if decision.meaning is not None:
+                    return decision
+        return None
+
+    @cached_property
+    def _formulas(self) -> tuple[Term, ...]:
+        system = self.system
+        return system.init, *(a.closed for a in system.actions), builtin("UNCHANGED", system.subscript)
+
+    def _fix_systems(self, invariant: Mapping[str, Term]) -> list[FixedSystem]:
+        terms = [*self._formulas, *invariant.values(), *self.system.assumed, *self.generated.values()]
+        systems = []
+        for instance in self.constants.instances:
+            system = FixedSystem.of(instance, terms, self.prover.options, self.system.definitions)
+            sizes = {v: evaluate(size, system.interpret({}, None, ())) for v, size in self.generated.items()}
+            systems.append(
+                replace(system, generated={v: n for v, n in sizes.items() if isinstance(n, int) and n > 0})
+            )
+        return systems
+
+    def _make_column(self, number: int, keys: Sequence[CellKey]) -> ColumnTask:
+        return ColumnTask(
+            number, self._formulas[number], tuple(key.conjunct for key in keys if key.column == number)
+        )
+
+    def _split(self, keys: Sequence[CellKey]) -> list[tuple[ColumnTask, ...]]:
+        batches: list[list[ColumnTask]] = [[]]
+        for number in sorted({key.column for key in keys}):
+            is_action = INIT < number < len(self._formulas) - 1
+            load = sum(len(column.conjuncts) for column in batches[-1])
+            if is_action and load >= _CELLS_PER_TASK:
+                batches.append([])
+            batches[-1].append(self._make_column(number, keys))
+        return [tuple(batch) for batch in batches]
+
+    def _confirm(self, task: CellsTask, key: CellKey, answer: FiniteAnswer) -> CellDecision:
+        if (step := answer.step) is None:
+            return CellDecision(answer)
+        system, flaw = task.system, ""
+        if self.constants.replaced and not self.only_model:
+            system = self._undo_replacements(system)
+            if find_flaw(
+                replace(task, system=system), self._make_column(key.column, [key]), key.conjunct, step
+            ):
+                flaw = f"its counterexample needs the replacements in {self.constants.model}"
+        meaning = system.interpret(step.before, step.after, step.witnesses)
+        if not self.only_model and any(
+            truth(formula, meaning) is not True for formula in self.system.assumed
+        ):
+            flaw = flaw or "it fails, but these constants may not satisfy the assumptions"
+        return (
+            CellDecision(FiniteAnswer(FiniteResult.UNKNOWN, reason=flaw))
+            if flaw
+            else CellDecision(answer, meaning)
+        )
+
+    def _undo_replacements(self, system: FixedSystem) -> FixedSystem:
+        replaced = self.constants.replaced
+        constants = {
+            symbol: value for symbol, value in system.constants.items() if symbol.name not in replaced
+        }
+        kept = {symbol: own for symbol, own in system.definitions.items() if symbol.name not in replaced}
+        written = {
+            symbol: own for symbol, own in self.system.module.definitions.items() if symbol not in constants
+        }
+        return replace(system, constants=constants, definitions={**written, **kept})
+
+
+def _combine(decisions: Sequence[CellDecision]) -> CellDecision:
+    worst = max(decisions, key=lambda decision: [*FiniteResult].index(decision.answer.result))
+    answers = [decision.answer for decision in decisions]
+    answer = replace(
+        worst.answer,
+        bounds=deduplicate(bound for answer in answers for bound in answer.bounds),
+        premises=deduplicate(name for answer in answers for name in answer.premises),
+        is_enabled=any(answer.is_enabled for answer in answers),
+    )
+    return replace(worst, answer=answer)

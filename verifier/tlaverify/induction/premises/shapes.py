@@ -1,0 +1,87 @@
+r"""Read the types that a formula states in other words than ``v \in S``."""
+
+from __future__ import annotations
+
+from tlaverify.induction.problem.types import extract_typing
+from tlaverify.kernel.binders import fresh, instantiate, open_bind
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+
+
+def list_typed(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:
+    r"""For each variable, a conjunct that lists its values: ``v \in S`` or ``\E A \in S : v = F(A)``."""
+    found: dict[Symbol, Term] = {}
+    for part in all_conjuncts(formula, system.own):
+        typing, head = extract_typing(system, part, ""), unfold_head(part, system.own)
+        variables = list(typing.types) if typing else []
+        if isinstance(head, Bind) and head.binder is Binder.EXISTS:
+            values = list_assigned(system, head)
+            if set(variables_in(head, system.own)) == values.keys():
+                variables = [v for v, value in values.items() if not variables_in(value, system.own)]
+        found = dict.fromkeys(variables, part) | found
+    return found
+
+
+def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:
+    r"""The e of each conjunct ``v = e`` or ``v \in e``, also under ``\E``."""
+    found: dict[Symbol, Term] = {}
+    for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.definitions)):
+        if isinstance(part, Bind) and part.binder is Binder.EXISTS:
+            found = list_assigned(system, open_bind(part)[1]) | found
+        elif is_builtin_of(part, ("=", "\\in")):
+            found = {v: part.args[1] for v in system.variables if ref(v) == part.args[0]} | found
+    return found
+
+
+def find_domain(system: TransitionSystem, value: Term, formula: Term) -> Term | None:
+    """The constant S of a conjunct ``DOMAIN value = S``."""
+    for part in (unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)):
+        if is_builtin(part, "=") and builtin("DOMAIN", value) in part.args:
+            return next((side for side in part.args if _is_constant(side, system)), None)
+    return None
+
+
+def read_shape(system: TransitionSystem, value: Term, formula: Term) -> Term | None:
+    r"""Guess a constant set for the value from the formula's conjuncts.
+
+    ``DOMAIN f = S /\ \A x \in S : f[x] \in T`` gives ``[S -> T]``.  Without a domain, f is a sequence.
+    """
+    parts = [unfold_head(part, system.own) for part in all_conjuncts(formula, system.own)]
+    for part in parts:
+        if (
+            is_builtin_of(part, ("\\in", "\\subseteq"))
+            and part.args[0] == value
+            and _is_constant(part.args[1], system)
+        ):
+            return part.args[1] if is_builtin(part, "\\in") else builtin("SUBSET", part.args[1])
+
+    element = ref(fresh("x"))
+
+    def read_inner(inner: Term, *domains: Term | None) -> Term | None:
+        quantified = (part for part in parts if isinstance(part, Bind) and part.binder is Binder.FORALL)
+        bodies = [instantiate(q, (element,)) for q in quantified if q.bounds[0].domain in domains]
+        return read_shape(system, inner, conjunction(bodies)) if bodies else None
+
+    if members := read_inner(element, value):
+        return builtin("SUBSET", members)
+    domain, indices = find_domain(system, value, formula), builtin("..", Num(1), builtin("Len", value))
+    if results := read_inner(builtin("APPLY", value, element), domain, builtin("DOMAIN", value), indices):
+        return builtin("Seq", results) if domain is None else builtin("[->]", domain, results)
+    return None
+
+
+def _is_constant(term: Term, system: TransitionSystem) -> bool:
+    return not term.free and not variables_in(term, system.own)

@@ -1,0 +1,62 @@
+"""The answers of a table's cells for fixed constants, and all its counterexamples."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
+from tlaverify.induction.finite.decider import CellDecider, CellDecision
+from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.table.counterexamples import CounterexampleSearch
+from tlaverify.kernel.term import Term
+
+
+@dataclass
+class FixedCells:
+    """The attributes are valid at any time, also after Ctrl-C.
+
+    invariant    the conjuncts by their names.
+    on_answer    is called after each answer.
+    on_refuted   is called once for each counterexample.
+    answers      of the cells without a counterexample.
+    """
+
+    decider: CellDecider
+    invariant: Mapping[str, Term]
+    search: CounterexampleSearch
+    on_answer: Callable[[], None]
+    on_refuted: Callable[[CellKey], None]
+    answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
+    refuted: dict[CellKey, Refutation] = field(default_factory=dict)
+
+    def decide(self, keys: Iterable[CellKey], is_brief: bool) -> None:
+        """Decide those of the cells that have no answer.  Raises KeyboardInterrupt."""
+        new = [key for key in keys if key not in self.answers and key not in self.refuted]
+        self.decider.decide(self.invariant, new, self._record, is_brief and not self.decider.is_decisive)
+
+    def replay(self, key: CellKey, step: ConfirmedStep) -> None:
+        if decision := self.decider.replay(self.invariant, key, step):
+            self._record(key, decision)
+
+    def refute(self, key: CellKey, refutation: Refutation) -> None:
+        self.answers.pop(key, None)
+        self.refuted[key] = refutation
+        self.on_refuted(key)
+
+    def is_unrefuted(self, key: CellKey) -> bool:
+        """Whether the cell holds for the constants, at least within bounds."""
+        return key in self.answers and self.answers[key].result is not FiniteResult.UNKNOWN
+
+    def suffices(self, key: CellKey) -> bool:
+        """Whether the cell's answer is as strong as the question."""
+        is_asked = self.decider.is_decisive and self.decider.constants.is_given
+        return is_asked and key in self.answers and self.answers[key].holds_as_asked
+
+    def _record(self, key: CellKey, decision: CellDecision) -> None:
+        if decision.meaning is None:
+            self.answers[key] = decision.answer
+        else:
+            self.refute(key, self.search.read_step(key, decision.meaning))
+        self.on_answer()

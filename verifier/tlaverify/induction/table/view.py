@@ -1,0 +1,141 @@
+"""Read the cells of a table from the work on them, and select those that the user asks for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.induction.finite.cells import ConfirmedStep
+from tlaverify.induction.finite.decider import INTERNAL_ERROR
+from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.table.columns import Column, list_columns
+from tlaverify.induction.table.premises import PremiseSearch
+from tlaverify.induction.table.rounds import Round, list_proved_plans
+from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Apply, Symbol, is_builtin
+
+
+def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[str]) -> list[CellKey]:
+    """The cells that match a ``ROW``, ``COLUMN`` or ``ROW/COLUMN``; all if there is no pattern.
+
+    A name also matches its numbered parts.  Raises DiagnosticError if a pattern matches nothing.
+    """
+    keys = [CellKey(name, number) for name in rows for number in range(len(columns))]
+
+    def matches(key: CellKey, pattern: str) -> bool:
+        column = columns[key.column].name
+        row_names = {key.conjunct, re.sub(r"(_\d+)+$", "", key.conjunct)}
+        column_names = {column, re.sub(r"[#(].*", "", column)}
+        row, slash, action = pattern.partition("/")
+        if slash:
+            return row in {"", *row_names} and action in {"", *column_names}
+        return pattern in row_names | column_names
+
+    for pattern in only:
+        if not any(matches(key, pattern) for key in keys):
+            hints = f"the rows are {', '.join(rows)}", f"the columns are {', '.join(c.name for c in columns)}"
+            raise DiagnosticError([Diagnostic("usage", f"--only {pattern} matches no cell", hints=hints)])
+    return [key for key in keys if not only or any(matches(key, pattern) for pattern in only)]
+
+
+class CellView:
+    """``keys`` has all cells, and ``lemmas`` the name under which a proof module would leave each open."""
+
+    def __init__(self, cells: PremiseSearch) -> None:
+        self._cells, self._fixed, self._graph = cells, cells.fixed, cells.builder.graph
+        self.columns: Final = list_columns(self._graph.system)
+        self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
+        self.lemmas: Final[dict[CellKey, str]] = {}
+        taken = set(cells.builder.scope.taken)
+        for key in self.keys:
+            words = re.findall(r"[A-Za-z0-9_]+", self.columns[key.column].name)
+            self.lemmas[key] = pick_unused_name("_".join((key.conjunct, *words)), taken)
+            taken.add(self.lemmas[key])
+
+    def find_status(self, key: CellKey) -> CellStatus | None:
+        """None if nothing has been tried yet."""
+        if key in self._fixed.refuted:
+            return CellStatus.COUNTEREXAMPLE
+        if self._graph.find_proved_plan(key):
+            return CellStatus.PROVED
+        if key in self._fixed.answers:
+            return CellStatus(self._fixed.answers[key].result.value)
+        return CellStatus.UNKNOWN if key in self._graph.failures else None
+
+    def build_row(self, conjunct: str, interrupted: bool) -> tuple[Cell, ...]:
+        return tuple(self.build_cell(CellKey(conjunct, i), interrupted) for i in range(len(self.columns)))
+
+    def build_cell(self, key: CellKey, interrupted: bool = False) -> Cell:
+        status, plan = self.find_status(key) or CellStatus.UNKNOWN, self._graph.find_proved_plan(key)
+        premises = plan.premises if plan and not plan.implied else tuple(self._graph.rows)
+        stated = self._cells.builder.state_cell(key, CellPlan(premises))
+        cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
+        if status is CellStatus.PROVED:
+            return replace(cell, premises=stated.premises)
+        cell = replace(cell, lemma=self.lemmas[key])
+        if status is CellStatus.COUNTEREXAMPLE:
+            is_new = key not in self._cells.last.counterexamples
+            return replace(
+                cell, refutation=self._fixed.refuted[key], reads=self._list_read(key), is_new=is_new
+            )
+        if self._fixed.is_unrefuted(key):
+            cell = replace(
+                cell, bounds=self._fixed.answers[key].bounds, premises=self._fixed.answers[key].premises
+            )
+        return cell if self._fixed.suffices(key) else replace(cell, reason=self._explain(key, interrupted))
+
+    def _explain(self, key: CellKey, interrupted: bool) -> str:
+        answer, options = self._fixed.answers.get(key), self._cells.options
+        if options.fixed_constants and answer is not None:
+            return answer.reason or f"the {'bounds' if answer.bounds else 'constants'} are not the user's own"
+        if options.fixed_constants and self._fixed.decider.constants.failure:
+            return self._fixed.decider.constants.failure
+        is_skipped = key in self._cells.skipped or (options.fail_fast and self._fixed.refuted)
+        if is_skipped or key not in self._graph.failures:
+            return NOT_REACHED if interrupted else NOT_TRIED
+        reason = self._graph.failures[key].reason
+        return f"{reason}; for fixed constants, {answer.reason}" if answer and answer.reason else reason
+
+    def _list_read(self, key: CellKey) -> tuple[str, ...]:
+        """The variables of the conjunct and of the action, without those that it only leaves unchanged."""
+        action, definitions = self.columns[key.column].action, self._graph.system.definitions
+        todo = [self._graph.rows[key.conjunct].formula, *([action.closed] if action else [])]
+        seen: set[Symbol] = set()
+        for term in todo:  # grows during the iteration
+            if isinstance(term, Apply) and term.op not in seen:
+                seen.add(term.op)
+                todo += [definitions[term.op].body] if term.op in definitions else []
+            todo += () if is_builtin(term, "UNCHANGED") else children(term)
+        return tuple(variable.name for variable in self._graph.system.variables if variable in seen)
+
+    def list_defects(self) -> tuple[Diagnostic, ...]:
+        reasons = deduplicate(answer.reason for answer in self._fixed.answers.values())
+        return tuple(
+            Diagnostic("internal", reason) for reason in reasons if reason.startswith(INTERNAL_ERROR)
+        )
+
+    def list_mended(self) -> tuple[str, ...] | None:
+        if not self._cells.last.rows:
+            return None
+        keys = (key for key in self.keys if key in self._cells.last.counterexamples)
+        mended = (key for key in keys if self._graph.find_proved_plan(key) or self._fixed.is_unrefuted(key))
+        return tuple(self.build_cell(key).name for key in mended)
+
+    def make_round(self, rows: Mapping[str, str]) -> Round:
+        """What the next round should know.  A cell that this one has not tried keeps what it had."""
+        last, graph = self._cells.last, self._graph
+        plans = {key: plan for key, plan in last.plans.items() if key not in graph.failures}
+        steps = {
+            key: step
+            for key, step in last.counterexamples.items()
+            if key in self.keys and not self.find_status(key)
+        }
+        for key, refutation in self._fixed.refuted.items():
+            found = refutation.counterexample
+            steps[key] = ConfirmedStep(found.state, found.next_state, found.witnesses)
+        return Round(rows, plans | list_proved_plans(graph), steps)
