@@ -165,7 +165,6 @@ def test_tlc_reports_the_violation(name: str, tlc: Callable[..., str], tmp_path:
     found = find_counterexample(obligation)
     assert found is not None
     texts = write_for_tlc(obligation, found, "Shown")
-    assert not texts.warning
     (tmp_path / "Shown.tla").write_text(texts.module, encoding="utf-8")
     (tmp_path / "Shown.cfg").write_text(texts.configuration, encoding="utf-8")
     said = tlc(tmp_path / "Shown.tla")

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
 from tlaverify.api.advice import Advice
-from tlaverify.api.check_request import CheckObserver, CheckRequest
+from tlaverify.api.check_observer import CheckObserver
+from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.model_task import ModelTask
 from tlaverify.api.selection import CheckSelection, select_module

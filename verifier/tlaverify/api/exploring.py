@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
-from tlaverify.api.check_request import CheckObserver, CheckRequest
+from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.model_task import roots_beside
 from tlaverify.check.ledger.coverage import (
     CheckOutcome,
@@ -94,10 +94,15 @@ def read_model(file: Path, project: Project, roots: Sequence[Path], resources: R
 
 
 class ModelExplorer:
-    """Explores models one after the other.  The proved theorems of the run may cover their checks."""
+    """Explores models one after the other.  The proved theorems of the run may cover their checks.
 
-    def __init__(self, project: Project, run: Run, request: CheckRequest, observer: CheckObserver) -> None:
-        self._project, self._run, self._observer = project, run, observer
+    tell  gets the remarks about checkpoints.
+    """
+
+    def __init__(
+        self, project: Project, run: Run, request: CheckRequest, tell: Callable[[Sequence[Diagnostic]], None]
+    ) -> None:
+        self._project, self._run, self._tell = project, run, tell
         self._task, self._checkpoints = request.task, request.checkpoints
         options = request.options
         self._resources = resources_of(options.jobs, options.memory, options.cluster)
@@ -114,17 +119,19 @@ class ModelExplorer:
         texts = sorted(model.program.states.items())
         return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
 
-    def explore(self, record: ModelRecord, roots: Sequence[Path]) -> ExploredModel:
+    def explore(
+        self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
+    ) -> ExploredModel:
         """``record`` comes from the command line.  After Ctrl-C, the result has what is known."""
-        file, task, observer, model = record.config, self._task, self._observer, None
+        file, task, model = record.config, self._task, None
         assert file is not None
 
         def violated(check: Check, finding: Finding) -> None:
             if model is not None and not model.model.must_violate(check):
-                observer.on_violation(check, finding)
+                listener.violated(check, finding)
 
         try:
-            observer.on_status(f"reading {shown_path(str(file))}")
+            listener.status(f"reading {shown_path(str(file))}")
             config_state = state_of(file)
             model = ConfiguredModel(
                 self._project.workspace(),
@@ -136,13 +143,9 @@ class ModelExplorer:
                 reach=task.reach,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
-                observer.warn(model.resume(checkpoint, ExplorationListener(violated, observer.on_status)))
+                self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))
             outcomes = model.outcomes(
-                self._theorems,
-                task.max_states,
-                observer.on_status,
-                fail_fast=task.fail_fast,
-                violated=violated,
+                self._theorems, task.max_states, listener.status, fail_fast=task.fail_fast, violated=violated
             )
         except DiagnosticError as error:
             return ExploredModel(file, problems=tuple(error.diagnostics))

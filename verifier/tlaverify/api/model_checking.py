@@ -7,7 +7,8 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tlaverify.api.check_request import CheckObserver, CheckRequest
+from tlaverify.api.check_observer import CheckObserver
+from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.model_cache import CachedModel, ModelReport
 from tlaverify.api.model_task import roots_beside
 from tlaverify.api.selection import CheckSelection
@@ -41,7 +42,7 @@ def check_models(
     def make_explorer() -> ModelExplorer:
         from tlaverify.api.exploring import ModelExplorer
 
-        return ModelExplorer(project, run, request, observer)
+        return ModelExplorer(project, run, request, observer.warn)
 
     def add(report: ModelReport, explored: ExploredModel | None = None) -> None:
         # Several models, and the proofs, may have the same module.
@@ -60,11 +61,13 @@ def check_models(
                 continue
         from tlaverify.api.exploring import ExploredModel
         from tlaverify.api.model_report import report_model
+        from tlaverify.models.modelcheck.exploration import ExplorationListener
 
         if interrupted:
             explored = ExploredModel(record.config, interrupted=True)
         else:
-            explored = make_explorer().explore(record, own)
+            listener = ExplorationListener(observer.on_violation, observer.on_status)
+            explored = make_explorer().explore(record, own, listener)
         with observer.protect_results():
             interrupted = explored.interrupted
             report = report_model(explored, request.task, request.width)

@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tlaverify.api.check_request import CheckObserver
+from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.documents.project import goals, selected_ids
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
