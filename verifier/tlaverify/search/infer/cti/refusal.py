@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.step import StatePair
+from tlaverify.encodings.finite.state_pair import StatePair
+from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place

@@ -12,6 +12,7 @@ from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, p
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, NEXT
+from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.problem import Problem
@@ -246,13 +247,20 @@ class MinedLemmas:
     def _add_lemmas(self, target: Term, column: int) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
         selection, action = self.selection, None if column == NEXT else column - 1
-        if proved := selection.list_unused_proved(target):
-            selection.require(target, proved)
+        proved, system = selection.list_unused_proved(target), self._problem.system
+        # Lemmas about folds and counts slow down both splicing and the prover.  A target without any seldom
+        # needs them, so they come after the search for a new lemma.
+        likely = proved if find_uses(target, system) else [x for x in proved if not find_uses(x, system)]
+        if likely:
+            selection.require(target, likely)
             return True
         before = selection.lemmas
         selection.banned.difference_update(self._postponed)
         self._postponed = set()
         if selection.lemmas != before or selection.strengthen(target, action):
+            return True
+        if proved:
+            selection.require(target, proved)
             return True
         if action is None:
             return False
