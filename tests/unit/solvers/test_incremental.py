@@ -6,12 +6,16 @@ import multiprocessing
 import subprocess
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.graph.trials import list_obligations
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open, Refused
 from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 BUDGET = 100_000
@@ -69,6 +73,24 @@ def test_a_crash_ends_its_contexts_and_no_others(pool: WorkerPool) -> None:
         with pytest.raises(Refused):
             dialogue.ask()  # never "sat", as of a context that has been told nothing
     assert IncrementalSolver(BUDGET, where=pool.open_context).ask() is Answer.SAT
+
+
+def test_the_pool_takes_its_worker_back_only_when_no_context_is_in_use() -> None:
+    def count_workers_after_a_proof(keep_context: bool) -> int:
+        before = set(multiprocessing.active_children())
+        with WorkerPool(options := Options(jobs=1)) as own:
+            own.workers()
+            kept = [IncrementalSolver(BUDGET, where=own.open_context)]
+            kept[0].add("(assert false)")
+            if not keep_context:
+                kept.clear()
+            assert run(obligations, options, pool=own).results[0].proved
+            assert all(dialogue.ask() is Answer.UNSAT for dialogue in kept)
+            return len(set(multiprocessing.active_children()) - before)
+
+    text = "---- MODULE M ----\nEXTENDS Naturals\nTHEOREM \\A n \\in Nat : n < n + 1 OBVIOUS\n===="
+    obligations = list_obligations(Workspace().change(Path("M.tla"), text))
+    assert (count_workers_after_a_proof(False), count_workers_after_a_proof(True)) == (1, 2)
 
 
 INTERRUPTED = """

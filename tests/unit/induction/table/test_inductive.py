@@ -165,7 +165,8 @@ def test_only_the_cells_that_depend_on_a_change_are_asked_again(capsys: Capture)
         "Bottom",
     ]
     assert asked(capsys, *words)["asked"] == 0
-    row, whole = 5 + 1, 4  # five cells and their QED; the theorems about the whole candidate
+    row = 3 + 1  # three actions and their QED
+    whole = 2 + 3  # Init and stuttering, and the theorems about the whole candidate
     edit("Counters.tla", "Top == x <= N", "Top == x < N + 1")
     assert asked(capsys, *words)["asked"] == row + whole
     edit("Counters.tla", "Middle == y <= x", "Middle == y < x + 1")

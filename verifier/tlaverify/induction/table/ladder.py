@@ -32,6 +32,8 @@ class Sweep:
 
 
 LADDER: Final[tuple[Rung | Sweep, ...]] = (
+    # Init and stuttering need no choice of premises, so one step serves each of these columns.
+    Sweep("trivial-columns", PremiseSearch.prove_trivial_columns),
     # One step for a whole column encodes its action only once.
     Sweep("columns", PremiseSearch.prove_columns, only_large=True),
     # After an edit, most plans of the last run still work, and their results are cached.

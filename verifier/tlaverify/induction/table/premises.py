@@ -114,15 +114,21 @@ class PremiseSearch:
             else:
                 del graph.plans[key], graph.failures[key]
 
+    def prove_trivial_columns(self) -> None:
+        plan = CellPlan(self._all, quorums=bool(self._graph.families))
+        self._prove_columns((INIT, self._graph.stuttering_column), plan, Depth.GLANCE)
+
     def prove_columns(self) -> None:
-        # A column that was split last time would fail again as a whole.
-        skipped = {key.column for key in self._remembered}
         # Theorems about sizes slow down every query, so only the single cells that need them cite them.
         plan = CellPlan(
             self._all, assumptions=frozenset(self._builder.scope.optional), quorums=bool(self._graph.families)
         )
-        keys = [CellKey(WHOLE, column) for column in self._columns if column not in skipped]
-        self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
+        self._prove_columns(self._columns, plan, Depth.BRIEF)
+
+    def _prove_columns(self, columns: Iterable[int], plan: CellPlan, depth: Depth) -> None:
+        # A column that was split last time would fail again as a whole.
+        wanted = {key.column for key in self.list_open()} - {key.column for key in self._remembered}
+        self._try_plans(depth, {CellKey(WHOLE, column): plan for column in columns if column in wanted})
 
     def _do_conjuncts_mislead(self) -> bool:
         """Whether an action preserves the types quickly only if the other conjuncts are not assumed.

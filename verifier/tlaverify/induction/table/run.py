@@ -251,7 +251,8 @@ class _Run:
     def _on_result(self, result: Result) -> None:
         if any(attempt.cause is Cause.DISAGREES for attempt in result.attempts):
             self._disagreements.append(result)
-        self._on_ask()
+        if result.attempts:  # a trivial step needs no solver
+            self._on_ask()
 
     def _on_ask(self) -> None:
         self._asked += 1
