@@ -75,6 +75,7 @@ ALONE = (
     "check.session.unchanged",
     "solvers.schedule.result",
     "solvers.schedule.record",
+    "solvers.schedule.stored",
     "solvers.schedule.sqlite_cache",
     "solvers.schedule.module_cache",
     "solvers.request",

@@ -20,7 +20,7 @@ from tlaverify.check.session.transcript import (
 )
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.report.stored import build_value
+from tlaverify.solvers.schedule.stored import structure, to_json
 
 
 def example(path="/p/M.tla") -> Transcript:
@@ -55,7 +55,7 @@ def example(path="/p/M.tla") -> Transcript:
 
 
 def test_a_record_reads_back_as_it_was():
-    assert build_value(Transcript, json.loads(json.dumps(asdict(example())))) == example()
+    assert structure(json.loads(to_json(example())), Transcript) == example()
 
 
 def damaged(change):
@@ -71,6 +71,7 @@ def damaged(change):
         "{}",
         damaged(lambda d: d.update(partial=1)),
         damaged(lambda d: d.update(more=1)),
+        damaged(lambda d: d["diagnostics"][0].update(notes="text")),
         damaged(lambda d: d.pop("made")),
         damaged(lambda d: d["modules"][0].update(text=None)),
         damaged(lambda d: d["diagnostics"][0].update(severity="bad")),
@@ -79,7 +80,7 @@ def damaged(change):
 )
 def test_what_is_no_record_is_refused(text):
     with pytest.raises(ValueError):
-        build_value(Transcript, json.loads(text))
+        structure(json.loads(text), Transcript)
 
 
 def test_the_digest_does_not_depend_on_folders_or_order():

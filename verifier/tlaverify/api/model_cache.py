@@ -6,7 +6,7 @@ import hashlib
 import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.check.session.transcript import CheckTable
@@ -15,9 +15,9 @@ from tlaverify.language.semantics.files import project_folder, state_of
 from tlaverify.models.states.tlc.find import is_guessed, module_for, module_of
 from tlaverify.models.states.tlc.project import include_folders, is_edited_translation, record_of
 from tlaverify.models.states.tlc.record import ModelRecord, environment_digest
-from tlaverify.report.stored import build_value
 from tlaverify.solvers.schedule.identity import program_identity
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.stored import structure, to_json
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +70,7 @@ class CachedModel:
     def find(self) -> ModelReport | None:
         """The stored report, if no module, data file or variable that it has read has changed."""
         with suppress(ValueError, TypeError, DiagnosticError):
-            entry: _Entry = build_value(_Entry, json.loads(self._cache.get_document(self._key) or ""))
+            entry = structure(json.loads(self._cache.get_document(self._key) or ""), _Entry)
             if (
                 all(state_of(Path(path)) == state for path, state in entry.files.items())
                 and entry.environment in ("", environment_digest())
@@ -84,7 +84,7 @@ class CachedModel:
         states = {str(path): state for path, state in files.items()}
         entry = _Entry(report, states, _edited(report), environment_digest() if reads_environment else "")
         if self._key:
-            self._cache.put_document(self._key, json.dumps(asdict(entry)))
+            self._cache.put_document(self._key, to_json(entry))
 
 
 def _edited(report: ModelReport) -> tuple[str, ...]:

@@ -155,7 +155,7 @@ def test_what_does_not_last_is_not_kept(proof: Proved) -> None:
         ("omitted", "proved"),
         ("M!T/b", "M!T/x"),
         ("gave up", "gave in"),
-        ('"format": 6', '"format": 7'),
+        ('"whole": true', '"whole": false'),
     ],
 )
 def test_an_edited_record_is_refused(proof: Proved, old: str, new: str) -> None:
@@ -176,7 +176,7 @@ def test_an_edited_record_with_a_fresh_checksum_proves_nothing(proof: Proved) ->
     body = pack(record(result(proof, attempt(UNSAT)), unknown), KEY).partition("\n")[2]
     data = json.loads(body)
     sound, other = data["results"]["M!T"]
-    other[4] = sound[4]  # the seal of its neighbour
+    other["result"] = sound["result"]  # the seal of its neighbour
     forged = json.dumps(data)
     with pytest.raises(ValueError, match="seal"):
         unpack(f"{_digest(forged, KEY)}\n{forged}", KEY)

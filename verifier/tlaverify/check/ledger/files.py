@@ -7,32 +7,21 @@ TLC models are in the subfolder ``models``.
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Mapping
+from collections import Counter
+from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import fields
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Final, TypeVar
 
-from tlaverify.check.ledger.model import (
-    FORMAT,
-    AssumptionRecord,
-    CheckLine,
-    DefinitionRecord,
-    Ledger,
-    ModelLedger,
-    ObligationLine,
-    SettingLine,
-    TheoremLine,
-)
+from tlaverify.check.ledger.model import FORMAT, Ledger, ModelLedger
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.results import VERDICTS
 from tlaverify.solvers.schedule.hints import render_hints
+from tlaverify.solvers.schedule.stored import structure
 
 REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
-_Line = TypeVar(
-    "_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine, SettingLine, CheckLine
-)
 _Ledger = TypeVar("_Ledger", Ledger, ModelLedger)
 
 
@@ -86,7 +75,7 @@ def read_ledger(file: Path) -> Ledger:
 
 def read_model_ledger(file: Path) -> ModelLedger:
     """The ledger of a TLC model in ``file``.  Raises LedgerProblem."""
-    return _parse(_read(file), _model_ledger)
+    return _parse(_read(file), ModelLedger)
 
 
 def definition_digests(folder: Path) -> dict[str, str]:
@@ -108,10 +97,10 @@ def _read(file: Path) -> str:
 
 def parse_ledger(text: str) -> Ledger:
     """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
-    return _parse(text, _ledger)
+    return _parse(text, Ledger)
 
 
-def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
+def _parse(text: str, kind: type[_Ledger]) -> _Ledger:
     try:
         data = json.loads(text)
     except ValueError as error:
@@ -120,7 +109,7 @@ def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
         raise LedgerProblem("is nested too deeply") from None
     if not isinstance(data, dict):
         raise LedgerProblem("is not a ledger: no JSON object")
-    number = data.get("format")
+    number = data.pop("format", None)
     if isinstance(number, bool) or not isinstance(number, int):
         raise LedgerProblem("is not a ledger: it has no format number")
     if number > FORMAT:
@@ -132,74 +121,25 @@ def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
     if number < FORMAT:
         raise LedgerProblem(f"has format {number}, which is older than this version's {FORMAT}")
     try:
-        return build(data)
-    except (KeyError, TypeError, ValueError) as error:
+        ledger = structure(data, kind, sparse=True)
+        _validate(ledger)
+    except ValueError as error:
         raise LedgerProblem(f"does not fit format {FORMAT}: {error}") from None
-
-
-def _require_keys(data: Mapping[str, Any], kind: type[Ledger | ModelLedger]) -> None:
-    keys = {"format", *(f.name for f in fields(kind))}
-    if set(data) != keys:
-        raise ValueError(f"wrong or missing keys {sorted(set(data) ^ keys)}")
-
-
-def _model_ledger(data: Mapping[str, Any]) -> ModelLedger:
-    _require_keys(data, ModelLedger)
-    return ModelLedger(
-        _text(data["module"]),
-        _text(data["path"]),
-        _lines(SettingLine, data["settings"]),
-        _lines(DefinitionRecord, data["definitions"]),
-        _lines(CheckLine, data["checks"]),
-    )
-
-
-def _ledger(data: Mapping[str, Any]) -> Ledger:
-    _require_keys(data, Ledger)
-    ledger = Ledger(
-        module=_text(data["module"]),
-        path=_text(data["path"]),
-        assumptions=_lines(AssumptionRecord, data["assumptions"]),
-        definitions=_lines(DefinitionRecord, data["definitions"]),
-        theorems=_lines(TheoremLine, data["theorems"]),
-        obligations=_lines(ObligationLine, data["obligations"]),
-    )
-    if not ledger.module or not ledger.path:
-        raise ValueError("no module, or no path")
-    verdicts = {*(t.verdict for t in ledger.theorems), *(o.verdict for o in ledger.obligations)}
-    unknown = sorted(verdicts - {*VERDICTS, "conditional"})
-    if unknown:
-        raise ValueError(f"there is no verdict {unknown[0]!r}")
     return ledger
 
 
-def _lines(kind: type[_Line], value: object) -> tuple[_Line, ...]:
-    if not isinstance(value, list):
-        raise TypeError(f"a list is needed, not {type(value).__name__}")
-    names = [f.name for f in fields(kind)]
-    optional = {f.name for f in fields(kind) if f.default == ""}
-    out: list[_Line] = []
-    for item in value:
-        if not isinstance(item, dict) or set(item) | optional != set(names):
-            raise ValueError(f"a line of {', '.join(names)} is needed, not {str(item)[:80]}")
-        out.append(kind(*(_texts(item[n]) if n == "rests_on" else _text(item.get(n, "")) for n in names)))  # type: ignore[arg-type]
-    first = [getattr(line, names[0]) for line in out]
-    twice = sorted({name for name in first if first.count(name) > 1}) if len(set(first)) < len(first) else []
-    if twice:
-        raise ValueError(f"{twice[0]} is listed twice")
-    return tuple(out)
-
-
-def _text(value: object) -> str:
-    if not isinstance(value, str):
-        raise TypeError(f"a text is needed, not {value!r}")
-    return value
-
-
-def _texts(value: object) -> tuple[str, ...]:
-    if not isinstance(value, list):
-        raise TypeError(f"a list is needed, not {value!r}")
-    return tuple(_text(v) for v in value)
+def _validate(ledger: Ledger | ModelLedger) -> None:
+    """Raise ValueError for what the types allow, but the format does not."""
+    for section in fields(ledger)[2:]:
+        names = Counter(getattr(line, fields(line)[0].name) for line in getattr(ledger, section.name))
+        if twice := [name for name, count in names.items() if count > 1]:
+            raise ValueError(f"{min(twice)} is listed twice")
+    if isinstance(ledger, Ledger):
+        if not ledger.module or not ledger.path:
+            raise ValueError("no module, or no path")
+        verdicts = {*(t.verdict for t in ledger.theorems), *(o.verdict for o in ledger.obligations)}
+        if unknown := verdicts - {*VERDICTS, "conditional"}:
+            raise ValueError(f"there is no verdict {min(unknown)!r}")
 
 
 def render_ledger(ledger: Ledger | ModelLedger) -> str:

@@ -26,16 +26,15 @@ from tlaverify.solvers.schedule.identity import options_identity, program_identi
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import (
     ModuleRecord,
+    StoredResult,
     is_reproducible,
     pack,
-    pack_attempts,
-    pack_parts,
+    store_result,
     unpack,
-    unpack_attempts,
-    unpack_parts,
 )
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.stored import structure, to_json
 
 _MAX_FIGURES: Final = 20_000
 
@@ -171,7 +170,7 @@ class ModuleCache:
             if plain is not None:
                 stored[obligation.id] = plain
         self._read.pop(key, None)
-        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
+        self._cache.put_document(key, to_json(dict([*stored.items()][-_MAX_FIGURES:])))
 
     def verdicts(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Verdict]:
         """The stored verdicts of those obligations whose statement has not changed since, by id.
@@ -246,7 +245,7 @@ class ModuleCache:
         key = _memory_key(identity, what, path)
         stored = self._verdicts(key) | {obligation_digest(o): value for o, value in values}
         self._read.pop(key, None)
-        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
+        self._cache.put_document(key, to_json(dict([*stored.items()][-_MAX_FIGURES:])))
 
     def results(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Result]:
         """The results, by id, of the obligations that an earlier run proved or failed to prove."""
@@ -296,15 +295,17 @@ class TrialCache:
                 if result is None or budget > options.budget:
                     continue
                 if result.proved or budget == options.budget:
-                    return replace(result, attempts=unpack_attempts(attempts), work=float(work))
+                    return replace(
+                        result, attempts=structure(attempts, tuple[Attempt, ...]), work=float(work)
+                    )
         return None
 
     def keep(self, obligation: Obligation, options: Options, result: Result) -> None:
         """Store the result if another run would reach it too."""
         if result.attempts and is_reproducible(result) and (key := self._key(obligation, options)):
             verdict = _plain_verdict(obligation, result, key)
-            entry = [options.budget, verdict, pack_attempts(result.attempts), result.work]
-            self._cache.put_document(key, json.dumps([*self._entries(key), entry]))
+            entry = [options.budget, verdict, store_result(result, key).attempts, result.work]
+            self._cache.put_document(key, to_json([*self._entries(key), entry]))
 
     def has_failed(self, search: str, obligation: Obligation, options: Options) -> bool:
         """Whether ``keep_failure`` was called with the same arguments."""
@@ -374,21 +375,14 @@ def _memory_key(identity: str, what: str, path: Path) -> str:
 
 
 def _plain_verdict(obligation: Obligation, result: Result, key: str) -> object:
-    """A verdict as plain values; None if another run might reach a different one."""
+    """A verdict for ``to_json``; None if another run might reach a different one."""
     match result.verdict:
         case Proved() as proved:
             return seal(proved, key)
         case Refuted():
             return {"refuted": _statement(obligation)}
-        case Unknown() as unknown if is_reproducible(result):
-            details = [
-                unknown.reason,
-                unknown.budget,
-                unknown.seconds,
-                pack_attempts(result.attempts),
-                pack_parts(result.parts),
-            ]
-            return {"unknown": _statement(obligation), "told": details}
+        case Unknown() if is_reproducible(result):
+            return {"unknown": _statement(obligation), "told": store_result(result, key)}
     return None
 
 
@@ -410,14 +404,11 @@ def _result_from(obligation: Obligation, stored: object, key: str) -> Result | N
         return result if result.proved else None
     verdict = _verdict_from(obligation, stored, key)
     if isinstance(verdict, Unknown) and isinstance(stored, dict):
-        try:
-            reason, budget, seconds, packed, parts = stored["told"]
-            ran = unpack_attempts(packed)
-            outcomes = tuple(a.outcome for a in ran if a.outcome is not None)
-            verdict = Unknown(str(reason), str(budget), float(seconds), outcomes)
-            return result_for(obligation, verdict, ran, parts=unpack_parts(parts))
-        except (KeyError, TypeError, ValueError):
-            return None
+        with suppress(ValueError):
+            told = structure(stored.get("told"), StoredResult)
+            if told.unknown is not None:
+                verdict = told.restore_verdict(obligation.id, key)
+                return result_for(obligation, verdict, told.attempts, parts=told.parts)
     return None
 
 

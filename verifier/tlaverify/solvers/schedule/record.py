@@ -11,11 +11,11 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import Any, Final, cast
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Place
 from tlaverify.kernel.verdict import (
     Answer,
@@ -32,9 +32,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.cache import is_cacheable
 from tlaverify.solvers.schedule.result import Attempt, Parts, Result
-from tlaverify.solvers.schedule.sqlite_cache import pack_outcome, unpack_outcome
-
-FORMAT: Final = 7
+from tlaverify.solvers.schedule.stored import structure, to_json
 
 
 def position_of(place: Place) -> str:
@@ -112,49 +110,76 @@ def _lasts(attempt: Attempt) -> bool:
     return is_cacheable(outcome)
 
 
+@dataclass(frozen=True, slots=True)
+class StoredResult:
+    """A reproducible result without its obligation.  It has one of the first three fields.
+
+    sealed   the values of ``kernel.verdict.seal``.
+    unknown  without the outcomes, which ``attempts`` has.
+    """
+
+    sealed: Any
+    unknown: Unknown | None
+    omitted: Omitted | None
+    attempts: tuple[Attempt, ...]
+    parts: tuple[Parts, ...]
+
+    def restore_verdict(self, obligation: str, key: str) -> Verdict:
+        """The verdict of the obligation with this id.  Raises ValueError if the seal does not fit."""
+        if self.unknown is not None:
+            return replace(self.unknown, attempts=tuple(a.outcome for a in self.attempts if a.outcome))
+        if (verdict := self.omitted or restore(self.sealed, obligation, key)) is None:
+            raise ValueError("a broken seal")
+        return verdict
+
+
+def store_result(result: Result, key: str) -> StoredResult:
+    """Seal the result with ``key``.  Raises ValueError if it is not reproducible."""
+    if not is_reproducible(result):
+        raise ValueError("results may differ between runs")
+    verdict = result.verdict
+    return StoredResult(
+        sealed=seal(verdict, key) if isinstance(verdict, Proved) else None,
+        unknown=replace(verdict, attempts=()) if isinstance(verdict, Unknown) else None,
+        omitted=verdict if isinstance(verdict, Omitted) else None,
+        attempts=tuple(replace(attempt, cached=True) for attempt in result.attempts),
+        parts=result.parts,
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _StoredObligation:
+    """``rests_on`` has indices into the module's ``cited``, because many obligations share each fact."""
+
+    id: str
+    step: str
+    kind: str
+    place: Place
+    rests_on: tuple[int, ...]
+    result: StoredResult
+
+
+@dataclass(frozen=True, slots=True)
+class _StoredModule:
+    """``record`` lacks its results.  The key covers the program, so the format needs no number."""
+
+    record: ModuleRecord
+    results: Mapping[str, tuple[_StoredObligation, ...]]
+    cited: tuple[Cited, ...]
+
+
 def pack(record: ModuleRecord, key: str) -> str:
     """Serialise ``record``, sealed with ``key``. Raises ValueError if it is not reproducible."""
-    if not all(is_reproducible(r) for results in record.results.values() for r in results):
-        raise ValueError("results may differ between runs")
-    cited = {
-        c: n
-        for n, c in enumerate(
-            dict.fromkeys(c for results in record.results.values() for r in results for c in r.rests_on)
+    cited: dict[Cited, int] = {}
+
+    def store(result: Result) -> _StoredObligation:
+        rests_on = tuple(cited.setdefault(fact, len(cited)) for fact in result.rests_on)
+        return _StoredObligation(
+            result.id, result.step, result.kind, result.place, rests_on, result=store_result(result, key)
         )
-    }
 
-    def plain(value: object) -> list[Any]:
-        """Convert a value that JSON cannot represent. Called for one part at a time, to save memory."""
-        match value:
-            case Result():
-                return _result(value, cited, key)
-            case StepOutline():
-                return _outline(value)
-            case frozenset():
-                return sorted(value)
-        raise TypeError(f"{type(value).__name__} is not for a record")
-
-    body = json.dumps(
-        {
-            "format": FORMAT,
-            "name": record.name,
-            "outlines": record.outlines,
-            "cited": [[c.name, c.kind, c.fact, _place(c.place)] for c in cited],
-            "results": record.results,
-            "diagnostics": [_diagnostic(d) for d in record.diagnostics],
-            "goals": record.goals,
-            "files": record.files,
-            "statements": record.meanings.statements,
-            "assumptions": record.meanings.assumptions,
-            "scopes": record.meanings.scopes,
-            "of_library": record.meanings.of_library,
-            "searched": record.searched,
-            "whole": record.whole,
-            "keys": record.keys,
-            "notes": {name: _diagnostic(note) for name, note in record.notes.items()},
-        },
-        default=plain,
-    )
+    results = {name: tuple(map(store, own)) for name, own in record.results.items()}
+    body = to_json(_StoredModule(replace(record, results={}), results, tuple(cited)))
     return f"{_digest(body, key)}\n{body}"
 
 
@@ -163,193 +188,26 @@ def unpack(text: str, key: str) -> ModuleRecord:
     mark, _, body = text.partition("\n")
     if mark != _digest(body, key):
         raise ValueError("damaged, or the key differs")
-    try:
-        data = json.loads(body)
-        if data["format"] != FORMAT:
-            raise ValueError("of another format")
-        cited = [
-            Cited(str(name), str(kind), str(fact), _to_place(at)) for name, kind, fact, at in data["cited"]
-        ]
-        scopes = {position: frozenset(digests) for position, digests in data["scopes"].items()}
-        return ModuleRecord(
-            name=str(data["name"]),
-            outlines=tuple(_to_outline(o) for o in data["outlines"]),
-            results={
-                str(i): tuple(_to_result(r, cited, key) for r in rs) for i, rs in data["results"].items()
-            },
-            diagnostics=tuple(_to_diagnostic(d) for d in data["diagnostics"]),
-            goals={str(name): str(goal) for name, goal in data["goals"].items()},
-            files=tuple(str(path) for path in data["files"]),
-            meanings=Meanings(data["statements"], data["assumptions"], scopes, frozenset(data["of_library"])),
-            searched={name: frozenset(digests) for name, digests in data["searched"].items()},
-            whole=bool(data["whole"]),
-            keys=dict(data["keys"]),
-            notes={name: _to_diagnostic(note) for name, note in data["notes"].items()},
+    module = structure(json.loads(body), _StoredModule)
+
+    def read(stored: _StoredObligation) -> Result:
+        if not all(0 <= number < len(module.cited) for number in stored.rests_on):
+            raise ValueError("a cited fact is missing")
+        return Result(
+            stored.id,
+            stored.step,
+            stored.kind,
+            stored.place,
+            verdict=stored.result.restore_verdict(stored.id, key),
+            attempts=stored.result.attempts,
+            rests_on=tuple(module.cited[number] for number in stored.rests_on),
+            parts=stored.result.parts,
         )
-    except (KeyError, TypeError, AttributeError, IndexError) as problem:
-        raise ValueError(f"not a record: {problem}") from problem
+
+    return replace(
+        module.record, results={name: tuple(map(read, own)) for name, own in module.results.items()}
+    )
 
 
 def _digest(body: str, key: str) -> str:
     return hashlib.sha256(f"{key}\0{body}".encode()).hexdigest()
-
-
-def _result(result: Result, cited: Mapping[Cited, int], key: str) -> list[Any]:
-    """Serialise a result. ``cited`` numbers all facts that the results use."""
-    attempts = pack_attempts(result.attempts)
-    return [
-        result.id,
-        result.step,
-        result.kind,
-        _place(result.place),
-        _verdict(result, key),
-        attempts,
-        [cited[fact] for fact in result.rests_on],
-        pack_parts(result.parts),
-    ]
-
-
-def _to_result(values: Any, cited: Sequence[Cited], key: str) -> Result:
-    name, step, kind, place, verdict, attempts, rests_on, parts = values
-    ran = unpack_attempts(attempts)
-    return Result(
-        id=str(name),
-        step=str(step),
-        kind=str(kind),
-        place=_to_place(place),
-        verdict=_to_verdict(verdict, str(name), ran, key),
-        attempts=ran,
-        rests_on=tuple(cited[number] for number in rests_on),
-        parts=unpack_parts(parts),
-    )
-
-
-def pack_parts(parts: Sequence[Parts]) -> list[Any]:
-    return [[part.holds, part.open, part.uncited] for part in parts]
-
-
-def unpack_parts(values: Any) -> tuple[Parts, ...]:
-    """The inverse of ``pack_parts``.  Raises ValueError or TypeError for other values."""
-    return tuple(
-        Parts(*(tuple(map(str, names)) for names in (holds, rest, uncited)))
-        for holds, rest, uncited in values
-    )
-
-
-def _verdict(result: Result, key: str) -> list[Any]:
-    match result.verdict:
-        case Proved() as proved:
-            return ["proved", seal(proved, key)]
-        case Unknown() as unknown:
-            return ["unknown", unknown.reason, unknown.budget, unknown.seconds]
-        case Omitted() as omitted:
-            return ["omitted", omitted.reason]
-        case Refuted() | Error():
-            raise ValueError("not to be kept")
-
-
-def _to_verdict(values: Any, obligation: str, ran: tuple[Attempt, ...], key: str) -> Verdict:
-    match values:
-        case ["proved", sealed]:
-            proved = restore(sealed, obligation, key)
-            if proved is None:
-                raise ValueError("a broken seal")
-            return proved
-        case ["unknown", str(reason), str(budget), float(seconds)]:
-            return Unknown(reason, budget, seconds, tuple(a.outcome for a in ran if a.outcome is not None))
-        case ["omitted", str(reason)]:
-            return Omitted(reason)
-    raise ValueError("not a verdict")
-
-
-def pack_attempts(attempts: Sequence[Attempt]) -> list[Any]:
-    return [_attempt(a) for a in attempts]
-
-
-def unpack_attempts(values: Any) -> tuple[Attempt, ...]:
-    """The inverse of ``pack_attempts``; the attempts are marked as cached.
-
-    Raises ValueError or TypeError for other values.
-    """
-    return tuple(_to_attempt(a) for a in values)
-
-
-def _attempt(attempt: Attempt) -> list[Any]:
-    plain = None if attempt.outcome is None else pack_outcome(attempt.outcome)
-    return [
-        attempt.name,
-        attempt.encoding,
-        attempt.solver,
-        attempt.part,
-        attempt.parts,
-        attempt.budget,
-        attempt.digest,
-        plain,
-        attempt.note,
-        attempt.cause.value,
-    ]
-
-
-def _to_attempt(values: Any) -> Attempt:
-    name, encoding, solver, part, parts, budget, digest, result, note, cause = values
-    outcome = None if result is None else unpack_outcome(result)
-    return Attempt(
-        name,
-        encoding,
-        solver,
-        part,
-        parts,
-        budget=budget,
-        digest=digest,
-        outcome=outcome,
-        note=note,
-        cached=True,
-        cause=Cause(cause),
-    )
-
-
-def _place(place: Place) -> list[Any]:
-    return [place.path, place.line, place.column, place.end_line, place.end_column]
-
-
-def _to_place(values: Any) -> Place:
-    path, line, column, end_line, end_column = values
-    return Place(str(path), int(line), int(column), int(end_line), int(end_column))
-
-
-def _outline(step: StepOutline) -> list[Any]:
-    return [
-        step.id,
-        step.name,
-        step.keyword,
-        _place(step.head),
-        _place(step.place),
-        step.alias,
-        step.children,
-    ]
-
-
-def _to_outline(values: Any) -> StepOutline:
-    name, own, keyword, head, place, alias, children = values
-    return StepOutline(
-        id=name,
-        name=own,
-        keyword=keyword,
-        head=_to_place(head),
-        place=_to_place(place),
-        alias=alias,
-        children=tuple(_to_outline(child) for child in children),
-    )
-
-
-def _diagnostic(d: Diagnostic) -> list[Any]:
-    places = [[_place(a.place), a.label] for a in d.annotations]
-    return [d.code, d.message, places, d.severity, d.notes, d.hints]
-
-
-def _to_diagnostic(values: Any) -> Diagnostic:
-    code, message, places, severity, notes, hints = values
-    annotations = tuple(Annotation(_to_place(place), label) for place, label in places)
-    return Diagnostic(
-        code, message, annotations, severity=cast(Any, severity), notes=tuple(notes), hints=tuple(hints)
-    )

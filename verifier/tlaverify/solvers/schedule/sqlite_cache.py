@@ -99,12 +99,12 @@ class SqliteCache:
         if text is None:
             return None
         try:
-            return unpack_outcome(json.loads(text))
+            return _unpack_outcome(json.loads(text))
         except (ValueError, TypeError):
             return None
 
     def put(self, key: str, outcome: Outcome) -> None:
-        self._write("outcome", key, json.dumps(pack_outcome(outcome)))
+        self._write("outcome", key, json.dumps(_pack_outcome(outcome)))
 
     def get_hint(self, key: str) -> str:
         return self._read("hint", key) or ""
@@ -198,7 +198,8 @@ class SqliteCache:
             self._record_failure(problem)
 
 
-def pack_outcome(outcome: Outcome) -> list[Any]:
+def _pack_outcome(outcome: Outcome) -> list[Any]:
+    """Each worker reads outcomes, and should not have to import cattrs for that."""
     return [
         outcome.answer.value,
         outcome.solver,
@@ -213,8 +214,8 @@ def pack_outcome(outcome: Outcome) -> list[Any]:
     ]
 
 
-def unpack_outcome(values: Any) -> Outcome:
-    """The inverse of ``pack_outcome``.  Raises ValueError or TypeError for other values."""
+def _unpack_outcome(values: Any) -> Outcome:
+    """The inverse of ``_pack_outcome``.  Raises ValueError or TypeError for other values."""
     answer, solver, version, reason, resources, seconds, model, core, asked, cause = values
     return Outcome(
         answer=Answer(answer),
