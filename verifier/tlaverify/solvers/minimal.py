@@ -6,7 +6,7 @@ clause-set refinement.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable
+from collections.abc import Callable, Container, Iterable, Iterator
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -30,3 +30,27 @@ def minimal(items: Iterable[T], core: Callable[[list[T], list[T]], Container[T] 
         else:
             untested = [x for x in untested if x in sufficient]
     return needed
+
+
+def shrink(items: Iterable[T], suffices: Callable[[list[T]], bool]) -> list[T]:
+    """Like ``minimal``, for a test that gives no core."""
+    return minimal(items, lambda needed, untested: untested if suffices(needed + untested) else None)
+
+
+def bisect(names: list[T], remaining: Callable[[], list[T]]) -> Iterator[list[T]]:
+    """Propose all names, and then each half of those that stay.  Most citations are needless.
+
+    The caller tests each proposal, so it can test those of several sets together.
+    """
+    present = remaining()
+    names = [name for name in names if name in present]
+    if names:
+        yield names
+    while len(names) > 1 and set(names) & set(remaining()):
+        middle = len(names) // 2
+        first, names = names[:middle], names[middle:]
+        yield from bisect(first, remaining)
+        # If the whole first half could go, the second half has a needed name, and would fail as a whole.
+        if set(first) & set(remaining()):
+            yield from bisect(names, remaining)
+            return

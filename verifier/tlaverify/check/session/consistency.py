@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.statement import obligation_digest
+from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.record import is_reproducible
 
@@ -194,19 +195,18 @@ def contradictory_core(
     """
 
     def absurd(facts: Sequence[Hypothesis]) -> bool:
-        smaller = replace(context, id=f"{context.id}/{len(facts)}", hypotheses=tuple(facts))
+        if not facts:
+            return False
+        kept = tuple(h for h in context.hypotheses if h in facts)
+        smaller = replace(context, id=f"{context.id}/{len(facts)}", hypotheses=kept)
         if not share:
             return ask_quickly([smaller], options, pool)[smaller.id].proved
         return _full_search({smaller.id: smaller}, {smaller.id: share}, options, pool)[smaller.id].proved
 
-    left = list(context.hypotheses)
-    if len(left) > _MAX_TRIED:
-        return tuple(left)
-    for fact in sorted(left, key=lambda h: h.is_assumption):
-        fewer = [h for h in left if h is not fact]
-        if fewer and absurd(fewer):
-            left = fewer
-    return tuple(left)
+    if len(context.hypotheses) > _MAX_TRIED:
+        return context.hypotheses
+    core = shrink(sorted(context.hypotheses, key=lambda h: h.is_assumption), absurd)
+    return tuple(h for h in context.hypotheses if h in core)
 
 
 def _has_model(result: Result) -> bool:

@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
 from tlaverify.obligations.replace import terms_of
+from tlaverify.solvers.minimal import bisect
 
 Addition = Hypothesis | Symbol
 """A fact to cite, or an operator whose definition to expand."""
@@ -79,20 +80,12 @@ def _propose_sets(
 
 
 def minimal_additions(obligation: Obligation, pool: list[Addition], proved: Prover) -> list[Addition]:
-    """Remove additions that are not needed: first halves of the set, then quarters, and so on."""
-    kept, size = pool, len(pool) // 2
-    while size:
-        parts = [kept[i : i + size] for i in range(0, len(kept), size)]
-        tries = [[a for a in kept if a not in part] for part in parts]
-        answers = proved([with_additions(obligation, t) for t in tries])
-        unused = [a for part, ok in zip(parts, answers, strict=True) if ok for a in part]
-        rest = [a for a in kept if a not in unused]
-        if unused and rest and proved([with_additions(obligation, rest)])[0]:
-            kept = rest
-        elif unused:
-            kept = next(t for t, ok in zip(tries, answers, strict=True) if ok)
-            continue
-        size = min(size // 2, len(kept) // 2) if size > 1 else 0
+    """Remove the additions that are not needed.  The obligation is known to fail without any."""
+    kept = list(pool)
+    for dropped in bisect(pool, kept.copy):
+        fewer = [addition for addition in kept if addition not in dropped]
+        if fewer and proved([with_additions(obligation, fewer)])[0]:
+            kept[:] = fewer
     return kept
 
 

@@ -1,6 +1,6 @@
 """Find out which of the cited facts and definitions a leaf proof needs.
 
-Citations are removed one after the other, as long as the proof still succeeds.
+Citations are removed by bisection, the last ones first, as long as the proof still succeeds.
 
 A candidate is the module with shortened BY lists, from which the obligations are generated again.  So this
 code need not know what a citation does.  For example, a cited formula is an obligation itself, and a
@@ -21,6 +21,7 @@ from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import generate
 from tlaverify.obligations.outline import step_names
+from tlaverify.solvers.minimal import bisect
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,13 +75,9 @@ def needed_citations(
         return [s for s in steps if verdicts[s] and all(verdicts[s])]
 
     current = dict(leaves)
-    bare = {s: replace(n, facts=(), defs=()) for s, n in leaves.items() if not n.node.only}
-    for step in accepted(bare, quick):
-        current[step] = bare[step]
-    longest = max((len(n.node.facts) + len(n.node.defs) for n in leaves.values()), default=0)
-    for number in range(longest):
-        candidates = {s: c for s, n in current.items() if (c := _without(n, number)) is not None}
-        for step in accepted(candidates, quick) if candidates else ():
+    trials = {step: _propose_shorter(step, current) for step in leaves}
+    while candidates := {step: shorter for step in leaves if (shorter := next(trials[step], None))}:
+        for step in accepted(candidates, quick):
             current[step] = candidates[step]
     changed = {s: n for s, n in current.items() if n.unused}
     confirmed = set(accepted(changed, thorough)) if changed else set()
@@ -101,18 +98,18 @@ def all_citations(module: ModuleInfo) -> list[NeededCitations]:
     ]
 
 
-def _without(needed: NeededCitations, number: int) -> NeededCitations | None:
-    """Remove citation ``number``, counting from the last definition; None if it is already removed."""
-    defs, facts = len(needed.node.defs), len(needed.node.facts)
-    if number < defs:
-        index = defs - 1 - number
-        out = replace(needed, defs=tuple(i for i in needed.defs if i != index))
-    else:
-        index = facts - 1 - (number - defs)
-        out = replace(needed, facts=tuple(i for i in needed.facts if i != index))
-    if out == needed or (needed.node.only and not out.facts and not out.defs):
-        return None
-    return out
+def _propose_shorter(step: str, current: Mapping[str, NeededCitations]) -> Iterator[NeededCitations]:
+    """Versions of a proof with fewer citations.  The caller enters those that succeed into ``current``."""
+
+    def list_citations() -> list[tuple[str, int]]:
+        cited = [*(("fact", i) for i in current[step].facts), *(("def", i) for i in current[step].defs)]
+        return cited[::-1]
+
+    for dropped in bisect(list_citations(), list_citations):
+        facts = tuple(i for i in current[step].facts if ("fact", i) not in dropped)
+        defs = tuple(i for i in current[step].defs if ("def", i) not in dropped)
+        if facts or defs or not current[step].node.only:  # BY ONLY cannot be empty
+            yield replace(current[step], facts=facts, defs=defs)
 
 
 def _by_step(module: ModuleInfo, program: Program) -> dict[str, list[Obligation]]:

@@ -61,19 +61,3 @@ def minimise(
                 if result.proved:
                     leaf.accept(citations, result)
     return False
-
-
-def bisect(names: list[T], remaining: Callable[[], list[T]]) -> Iterator[list[T]]:
-    """Propose all names, and then each half of those that stay.  Most citations are needless."""
-    present = remaining()
-    names = [name for name in names if name in present]
-    if names:
-        yield names
-    while len(names) > 1 and set(names) & set(remaining()):
-        middle = len(names) // 2
-        first, names = names[:middle], names[middle:]
-        yield from bisect(first, remaining)
-        # If the whole first half could go, the second half has a needed name, and would fail as a whole.
-        if set(first) & set(remaining()):
-            yield from bisect(names, remaining)
-            return

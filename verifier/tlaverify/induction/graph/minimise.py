@@ -15,7 +15,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, bisect, minimise
+from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellProof
 from tlaverify.induction.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.induction.graph.facts.helpers import is_large
@@ -39,6 +39,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.language.semantics.printing import called
+from tlaverify.solvers.minimal import bisect
 from tlaverify.solvers.schedule.result import Result
 
 _EFFORT: Final = replace(FIRST_PASSES, factor=0.5)

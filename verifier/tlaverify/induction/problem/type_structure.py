@@ -146,10 +146,6 @@ class TypeStructure:
             return any(self.is_number(a) for a in found.args)
         return is_builtin_of(found, ("Nat", "Int", ".."))
 
-    def is_plain_number(self, type_: Term) -> bool:
-        """Whether the set contains only integers, according to its definition."""
-        return is_builtin_of(unfold_head(type_, self.definitions), ("Nat", "Int", ".."))
-
     def is_constant(self, term: Term) -> bool:
         """Whether the term mentions neither variables nor parameters."""
         return not term.free and not variables_in(term, self.definitions)

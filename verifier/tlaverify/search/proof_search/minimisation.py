@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.explain.citations.additions import Addition, definitions_around, with_additions
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.minimiser import ShrinkingLeaf, bisect, minimise
+from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -19,6 +19,7 @@ from tlaverify.obligations.replace import terms_of
 from tlaverify.search.proof_search.citations import Premises, SufficientPremises
 from tlaverify.search.proof_search.prover import MIN_FACTOR, BudgetedProver, OutOfBudget
 from tlaverify.search.proof_search.shapes import list_assumed_terms
+from tlaverify.solvers.minimal import bisect
 from tlaverify.solvers.schedule.result import Result
 
 LEAF_SHARE: Final = 0.05

@@ -20,6 +20,7 @@ from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.proof_search.open_steps import prove_open_steps
 from tlaverify.search.properties.proof.module import PropertyPlan, build_property_proof
 from tlaverify.search.properties.proof.writer import ProofWriter
+from tlaverify.solvers.minimal import shrink
 from tlaverify.solvers.schedule.result import Result
 
 _FIRST_EFFORT: Final = Effort("", 0.25)
@@ -50,11 +51,17 @@ def _drop_assumptions(
 ) -> tuple[PropertyPlan, Checked]:
     """Drop the assumptions that a complete proof does not need.  If the budget ends, the others stay."""
     note_progress()  # the proof is complete, so this search gets a new patience
+
+    def keep_only(assumed: list[Term]) -> bool:
+        nonlocal plan, checked
+        fewer = replace(plan, assumed=tuple(assumed))
+        if not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
+            plan, checked = fewer, again
+        return not again.unproved
+
     with suppress(BudgetSpent):
-        for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
-            fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
-            if fewer.assumed != plan.assumed and not (again := _check(fewer, checker, FIRST_PASSES)).unproved:
-                plan, checked = fewer, again
+        if plan.assumed and not keep_only([]):
+            shrink(plan.assumed, keep_only)
     return plan, checked
 
 
