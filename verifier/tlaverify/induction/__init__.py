@@ -6,7 +6,7 @@ Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports onl
     problem   a system with a property and a type invariant, and what can be read from their text
     evidence  reachable and nearly reachable states, in which guesses are tested
     premises  type invariants and assumptions about the constants
-    graph     the conjuncts and cells of a model, their prover and their writer (ADR 071)
+    graph     the conjuncts and cells of a model, their prover and their writer
     question  what the user asks about, and the check that a proof answers it
     table     ``verify inductive``: the ladder, and a table of conjuncts and actions (ADR 045)
 """

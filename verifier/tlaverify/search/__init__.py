@@ -2,7 +2,7 @@
 
 Each subpackage imports only those listed before it:
 
-    infer         lemmas that make a property inductive in small instances (ADR 033)
+    infer         lemmas that make a property inductive in small instances
     proof_search  proofs of single goals: premise selection and goal splitting
     invariance    the proof of an invariant for all values of the constants
     properties    step maps, rankings and proofs of temporal properties (ADR 044)
@@ -10,5 +10,5 @@ Each subpackage imports only those listed before it:
     repair        ``verify repair``: edits of a module's text (ADR 039)
 
 A search reports a proof only if ``session.certificate`` finds that the final theorem is the question and
-rests on nothing open (ADR 037).
+rests on nothing open (ADR 037).  ``docs/searches.md`` explains the design.
 """

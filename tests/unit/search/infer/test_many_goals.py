@@ -1,4 +1,4 @@
-"""Models with many invariants (ADR 085).  Each false twin is true for the model's own constants."""
+"""Models with many invariants.  Each false twin is true for the model's own constants."""
 
 from __future__ import annotations
 

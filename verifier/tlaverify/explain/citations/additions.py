@@ -1,4 +1,4 @@
-"""Search for the facts and definitions to add to a leaf proof that fails (ADR 059).
+"""Search for the facts and definitions to add to a leaf proof that fails.
 
 Growing sets of additions are tried, and the first that succeeds is minimised.  The caller says which facts
 may be cited, and how hard the prover tries.

@@ -1,4 +1,4 @@
-"""The proof graph of a model: its conjuncts, and the cells that prove them (ADR 071, 076).
+"""The proof graph of a model: its conjuncts, and the cells that prove them.
 
 Nothing here is trusted: the text that the writer returns is checked and certified.
 

@@ -1,4 +1,4 @@
-"""Copy the rows that the certified theorems use into the graph that is shortened and written (ADR 084).
+"""Copy the rows that the certified theorems use into the graph that is shortened and written.
 
 Equal conjuncts share a row, and equal assumptions and lemmas are kept once.  A conjunct that is TRUE, or just
 another name for a definition of the user's, disappears.

@@ -97,7 +97,7 @@ With 3.5, the hardest research protocol gets its invariant, but no proof of it.
 _HEAD_START: Final = 10.0
 """The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
 _PATIENCE: Final = 10.0
-"""The searches end after this many nominal seconds without a verdict.  Few verdicts come later (ADR 082)."""
+"""The searches end after this many nominal seconds without a verdict.  Few verdicts come later."""
 _LEAST_PROPERTY_SECONDS: Final = 3.0
 """A temporal property begins late, so it gets this much even then."""
 _NARROWING_SHARE: Final = 0.05

@@ -9,7 +9,7 @@ proof, so nothing in this package is trusted. Each subpackage imports only those
     grammar   the atoms of the clauses
     cti       counterexamples to induction, from a SAT solver
     learn     the synthesis loop and its learners
-    mining    lemmas from random walks, without circuits (ADR 055)
+    mining    lemmas from random walks, without circuits
 
 ``strategies.toml`` configures the search.
 

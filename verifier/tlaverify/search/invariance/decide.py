@@ -1,4 +1,4 @@
-"""The one loop that enters proposals in the graph, proves their cells, and decides (ADR 086)."""
+"""The one loop that enters proposals in the graph, proves their cells, and decides."""
 
 from __future__ import annotations
 

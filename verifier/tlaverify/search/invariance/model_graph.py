@@ -1,4 +1,4 @@
-"""The one proof graph of a model, which all its searches extend (ADR 084)."""
+"""The one proof graph of a model, which all its searches extend."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a source of lemmas says to the prover, and what it hears back (ADR 086).
+"""What a source of lemmas says to the prover, and what it hears back.
 
 A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`` unless the goal is proved::
 

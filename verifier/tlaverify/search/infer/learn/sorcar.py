@@ -1,4 +1,4 @@
-"""The learner that proposes only short clauses, and learns from the ones that are not inductive (ADR 029).
+"""The learner that proposes only short clauses, and learns from the ones that are not inductive.
 
 If no short clause excludes a state, every invariant of short clauses holds in that state, and therefore in
 its successor. Both states then join the sample, where they refute clauses that held only by chance.

@@ -1,4 +1,4 @@
-"""Equations, bounds and other conjectures go straight to the prover, before any learner (ADR 081)."""
+"""Equations, bounds and other conjectures go straight to the prover, before any learner."""
 
 from __future__ import annotations
 

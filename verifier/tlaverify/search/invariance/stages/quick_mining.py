@@ -1,4 +1,4 @@
-"""Mine lemmas for a model with many invariants: from few states, one goal at a time (ADR 085)."""
+"""Mine lemmas for a model with many invariants: from few states, one goal at a time."""
 
 from __future__ import annotations
 

@@ -99,11 +99,11 @@ _begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
-    # For a model with many invariants (ADR 085).
+    # For a model with many invariants.
     Refuter("unusual-constants", refute_with_unusual_constants),
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
-    # Before the learners, where their circuits would miss something or be slow (ADR 055, 081).
+    # Before the learners, where their circuits would miss something or be slow.
     Refuter("constants-from-numerals", refute_at_numerals),
     LemmaSource(CONJECTURES, propose_conjectures, is_quick=True, when=should_conjecture_first),
     LemmaSource("own-predicates", propose_own_predicates, when=_has_lemmas_and_mines_first),
@@ -121,7 +121,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource(CONJECTURES, propose_conjectures),
     LemmaSource("mining", propose_mined),
     LemmaSource("mining", propose_mined),  # again, if other goals have new lemmas
-    # The long searches get the rest of the budget (ADR 029).
+    # The long searches get the rest of the budget.
     LemmaSource("short-clauses", partial(take_turn, name="short-clauses"), for_steps=True),
     LemmaSource("general-resumed", partial(take_turn, name=LEARNER), for_steps=True),
 )

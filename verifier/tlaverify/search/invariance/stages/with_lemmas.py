@@ -39,7 +39,7 @@ _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
 """A long search pauses after so many rounds, then after twice as many, and so on.
 
-Most protocols need fewer rounds than the first turn has (ADR 029).
+Most protocols need fewer rounds than the first turn has.
 """
 _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
