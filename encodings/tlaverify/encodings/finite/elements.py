@@ -47,7 +47,7 @@ def pick_element(grounder: Grounder, members: Symbolic, most: int | None = None)
         cases = [(guard, pick_element(grounder, case, most)) for guard, case in split(members)]
         return or_undefined(grounder.combine.merge(cases))
     if is_large and _has_only_integers(members):
-        return SymbolicInt(grounder.circuit.new_integer())
+        return _pick_number(grounder, members)
     if space is not None and space.op in _STRUCTURES:
         return _STRUCTURES[space.op](grounder, space, most)
     if space is not None and is_large and space.op == "filter":
@@ -84,6 +84,14 @@ def _simplicity_key(value: Value) -> tuple[object, ...]:
     return 2 if isinstance(value, Model) and not value.name.startswith("choice!") else 0, ORDER.key(value)
 
 
+def _pick_number(grounder: Grounder, members: Symbolic) -> Symbolic:
+    allowed = grounder.limits.numbers or ()
+    if small := [number for number in allowed if grounder.member(number, members).fails != TRUE]:
+        grounder.cut(f"numbers up to {max(allowed)}")
+        return pick_among(grounder, small)
+    return SymbolicInt(grounder.circuit.new_integer())
+
+
 def _has_only_integers(members: Symbolic) -> bool:
     if isinstance(members, SETS):
         return all(isinstance(element, int) for element, _ in elements_of(members))
@@ -102,14 +110,25 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
     if grounder.has_integers and estimate_size(grounder, base) > limits.listed:
         if most is None:
             most = grounder.cut_size(
-                limits.elements, f"at most {limits.elements} elements in a subset of a large set"
+                limits.elements, f"at most {limits.elements} elements of each kind in a large set"
             )
-        return ListedSet([(_pick_inner(grounder, base), _new_membership(grounder)) for _ in range(most)])
+        # With its own unknowns, each kind of message is seen only by the formulas that are about it.
+        kinds = [kind for kind in _list_united(grounder, base) for _ in range(most)]
+        return ListedSet([(_pick_inner(grounder, kind), _new_membership(grounder)) for kind in kinds])
     elements, defined = grounder.list_elements(base)
     chosen = [
         (element, grounder.circuit.and_((guard, _new_membership(grounder)))) for element, guard in elements
     ]
     return or_undefined(grounder.combine.restrict(grounder.combine.make_set(chosen), defined))
+
+
+def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:
+    space = as_space(grounder, members)
+    if space is None or space.op != "\\cup":
+        return [members]
+    return [
+        kind for part in space.parts if estimate_size(grounder, part) for kind in _list_united(grounder, part)
+    ]
 
 
 def _pick_function(grounder: Grounder, space: Space, most: int | None) -> Symbolic:

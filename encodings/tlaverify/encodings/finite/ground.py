@@ -94,6 +94,7 @@ class Limits:
     length    of an unknown sequence.
     listed    the size of the largest set whose unknown subset has an input for each element.
     elements  the number of elements in an unknown subset of a larger set.
+    numbers   the values of an unknown in a large set of integers; None for an integer of the SMT solver.
     depth     of recursive calls.  A recursion on an unknown n also descends from 0 to -1, -2 and so on.
     """
 
@@ -101,6 +102,7 @@ class Limits:
     listed: int = 2_000
     elements: int = 3
     depth: int = 100
+    numbers: range | None = None
 
 
 class Grounder:

@@ -35,6 +35,7 @@ from tlaverify.encodings.finite.symbolic import (
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Symbol, is_builtin
 from tlaverify.models.evaluate.binders import membership_guards
+from tlaverify.models.evaluate.lazy import INT, NAT
 from tlaverify.models.evaluate.values import Value
 
 if TYPE_CHECKING:
@@ -140,7 +141,7 @@ def keep_relevant(grounder: Grounder, term: Bind, x: Symbol, elements: Elements)
 
 
 def _is_large(grounder: Grounder, domain: Symbolic) -> bool:
-    if isinstance(domain, SETS):
+    if isinstance(domain, SETS) or (grounder.limits.numbers and domain in (NAT, INT)):
         return False
     if grounder.has_integers:
         space = as_space(grounder, domain)

@@ -44,6 +44,7 @@ class Reading:
                or else its whole body.
     unused     the enclosing steps with uncited assumptions that do not hold.
     forgotten  the variables that the action does not determine, if this is why the goal is false.
+    goal       what to call the goal if it is no definition.
     """
 
     assumed: tuple[str, ...]
@@ -60,6 +61,7 @@ class Reading:
     violated: tuple[tuple[Symbol, Term], ...] = ()
     unused: tuple[str, ...] = ()
     forgotten: UnconstrainedVariables | None = None
+    goal: str = "the goal"
 
     def layout(self, width: int = 80) -> Layout:
         """The layout for its values and formulas in ``width`` columns."""
@@ -81,14 +83,15 @@ class Reading:
         return tuple((n, v) for n, v in self.after if old.get(n) != v)
 
 
-def read_counterexample(obligation: Obligation, found: Counterexample) -> Reading:
+def read_counterexample(obligation: Obligation, found: Counterexample, conjunct: str = "") -> Reading:
+    """If the goal is a named conjunct, no proof step is shown, so its bound variables keep their names."""
     machine, frame = machine_of(interpretation_of(found, obligation))
     stated, _ = stated_and_goal(obligation)
     try:
         reasons = why_false(machine, obligation.goal, frame)
         action = action_taken(machine, stated, frame)
         chosen = chosen_names(obligation, machine, frame)
-        case = [s.name for s in focus(obligation, found).of_action]
+        case = [] if conjunct else [s.name for s in focus(obligation, found).of_action]
     except (OutOfFuel, RecursionError):
         reasons, action, chosen, case = [], None, {}, []
     names = _plain_names(found, chosen)
@@ -109,6 +112,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
         names=obligation.names,
         violated=tuple(_find_violated_definitions(reasons)),
         unused=found.unused,
+        goal=conjunct or "the goal",
         forgotten=forgotten(obligation, found, "" if action is None else action.name),
     )
 

@@ -18,7 +18,9 @@ _HARD_SPACE: Final = "\N{NO-BREAK SPACE}"
 _MAX_ALTERNATIVES: Final = 4
 
 
-def why_lines(reasons: Sequence[Blame], layout: Layout, brief: bool = False) -> Iterator[str]:
+def why_lines(
+    reasons: Sequence[Blame], layout: Layout, brief: bool = False, goal: str = "the goal"
+) -> Iterator[str]:
     """The lines from the goal to its smallest false part; with ``brief`` set, only the last formula."""
     if not reasons:
         return
@@ -26,7 +28,7 @@ def why_lines(reasons: Sequence[Blame], layout: Layout, brief: bool = False) -> 
     asserted = max((i for i, r in enumerate(reasons) if not r.holds), default=0)
     home = max((i for i in range(asserted) if _name(reasons[i].term, layout)), default=None)
     inside = reasons[(0 if home is None else home + 1) : asserted + 1]
-    subject = "the goal" if home is None else _home(reasons, home, layout)
+    subject = goal if home is None else _home(reasons, home, layout)
     values = _new_values(reasons[: asserted + 1])
     part = next((r for r in inside[:-1] if r.conjunct), None)
     part = part or next((r for r in inside[:-1] if not _is_quantified(r.term)), None)

@@ -31,7 +31,7 @@ def reading_lines(reading: Reading, width: int = WIDTH) -> list[str]:
     if reading.stepwise:
         out += _step(layout, reading)
         out += ["", "  state after", *changes(layout, reading.before, reading.after)]
-    why = list(why_lines(reading.reasons, layout))
+    why = list(why_lines(reading.reasons, layout, goal=reading.goal))
     if why:
         title = "what is false in the next state" if reading.inductive else "what is false"
         out += ["", f"  {title}", *why]

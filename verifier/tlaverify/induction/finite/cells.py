@@ -27,6 +27,8 @@ from tlaverify.models.evaluate.values import Undefined, Value
 
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
+_SMALL: Final = Limits(length=2, numbers=range(-1, 3))
+"""For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time."""
 
 
 class FiniteResult(Enum):
@@ -95,12 +97,24 @@ class CellsTask:
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
     """Yield the conjunct, the column and the answer of each cell.  They depend only on the task."""
     encode = cache(partial(_Encoding, task))
+    all_limits: Sequence[Limits] = _LIMITS
+    if task.is_brief:
+        all_limits = [_SMALL if _is_state_cut(task) else _LIMITS[0]]
     for column in task.columns:
         for name in column.conjuncts:
-            answer = _decide_cell(encode, column, name, _LIMITS[:1] if task.is_brief else _LIMITS)
+            answer = _decide_cell(encode, column, name, all_limits)
             if task.is_brief and answer.result is FiniteResult.UNKNOWN:
                 return
             yield name, column.number, answer
+
+
+def _is_state_cut(task: CellsTask) -> bool:
+    grounder = task.system.make_grounder(Precision.EXACT, _LIMITS[0])
+    try:
+        make_state(task.system, grounder, [*task.invariant.values()])
+    except TOO_LARGE:
+        return True
+    return bool(grounder.cuts)
 
 
 def _decide_cell(
@@ -112,7 +126,7 @@ def _decide_cell(
     reasons = []
     for limits in all_limits:
         doubt = ""
-        for precision in (Precision.EXACT, Precision.INTEGERS):
+        for precision in (Precision.INTEGERS,) if limits.numbers else (Precision.EXACT, Precision.INTEGERS):
             encoding = encode(precision, limits, column.number == 0)
             answer = encoding.decide(column, name)
             if answer is not None and answer.result is not FiniteResult.UNKNOWN:

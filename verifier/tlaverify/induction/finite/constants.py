@@ -60,18 +60,20 @@ class FixedConstants:
         """``N = 3, Op = {x, y}``; empty if the module has no constants."""
         if len(self.instances) > 1:
             return f"all {len(self.instances)} choices of the constants"
-        values = (
-            (c.name, to_text(i.constants[c]))
-            for i in self.instances
-            for c in i.system.constants
-            if c in i.constants
-        )
+        values = [pair for instance in self.instances for pair in _show_constants(instance)]
         text = ", ".join(
             f"{name} = {shorten(value, 50, placeholder=' ...')}" for name, value in values if name != value
         )
         if self.model and (text or self.replaced or not self.is_complete):
             return f"{text} ({self.model})" if text else f"the model in {self.model}"
         return text
+
+
+def _show_constants(instance: Instance) -> Iterator[tuple[str, str]]:
+    meaning = interpret_instance(instance, instance.definitions)
+    for constant in instance.system.constants:
+        if not constant.arity and not isinstance(value := evaluate(ref(constant), meaning), Undefined):
+            yield constant.name, to_text(tabulate(value))
 
 
 def choose_constants(

@@ -168,7 +168,16 @@ def _inherit_model(
             if model.module.name not in own.main.all_extends:
                 folders = [Path(model.module.path).parent, *roots]
                 own = extend_module(workspace, question.file, folders, (), [model.module.name])
-            return replace(model, program=own)
+            # The user has named the properties, and those are about the module's Spec if there is one.
+            unused = (
+                "invariants",
+                "properties",
+                *(("specification", "init", "next") if own_spec(own.main) else ()),
+            )
+            sections = {key: names for key, names in model.configuration.others.items() if key not in unused}
+            return replace(
+                model, program=own, configuration=replace(model.configuration, others=sections, listed=())
+            )
     return None
 
 

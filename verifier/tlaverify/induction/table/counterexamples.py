@@ -35,7 +35,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.evaluate.values import Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
@@ -176,9 +176,8 @@ class CounterexampleSearch:
 
     def read_step(self, key: CellKey, meaning: Interpretation) -> Refutation:
         """Read a counterexample for fixed constants, which the evaluator has confirmed."""
-        given = {
-            c: value for c in self._system.constants if isinstance(value := meaning.constants.get(c), Value)
-        }
+        values = {c: evaluate(ref(c), meaning) for c in self._system.constants if not c.arity}
+        given = {c: value for c, value in values.items() if isinstance(value, Value)}
         before, after = (
             {v: state[v] for v in self._system.variables if v in state}
             for state in (meaning.state, meaning.next_state or {})
@@ -193,14 +192,14 @@ class CounterexampleSearch:
         column = self._columns[key.column]
         system, names = self._system, NamesAt(self._system.module.scope)
         if (action := column.action) is None:
-            reading = read_counterexample(replace(obligation, names=names), found)
+            reading = read_counterexample(replace(obligation, names=names), found, key.conjunct)
             return Refutation(found, replace(reading, action=ActionTaken(STUTTERING) if key.column else None))
         own = {s: v for s, v in found.constants.items() if s not in system.module.scope.declared}
         constants = {s: v for s, v in found.constants.items() if s not in own}
         found = replace(found, constants=constants, witnesses=(*own.values(), *found.witnesses))
         closed = replace(action, parameters=(), formula=action.closed)
         whole = consecution(system, closed, self._formulas[key.conjunct], [*self._formulas.values()])
-        reading = read_counterexample(replace(whole, names=names), found)
+        reading = read_counterexample(replace(whole, names=names), found, key.conjunct)
         taken = reading.action
         if taken is not None and column.name == action.wrapper:
             taken = ActionTaken(column.name)

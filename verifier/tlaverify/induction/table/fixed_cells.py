@@ -31,10 +31,19 @@ class FixedCells:
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
 
-    def decide(self, keys: Iterable[CellKey], is_brief: bool) -> None:
-        """Decide those of the cells that have no answer.  Raises KeyboardInterrupt."""
-        new = [key for key in keys if key not in self.answers and key not in self.refuted]
-        self.decider.decide(self.invariant, new, self._record, is_brief and not self.decider.is_decisive)
+    def decide_briefly(self, keys: Iterable[CellKey]) -> None:
+        """Raises KeyboardInterrupt.  If the answers can settle the question, they get the full effort."""
+        self.decider.decide(self.invariant, list(keys), self._record, not self.decider.is_decisive)
+
+    def decide_fully(self, keys: Iterable[CellKey]) -> list[CellKey]:
+        """Decide the cells that a brief attempt has left out or bounded, and return them."""
+        if self.decider.is_decisive:
+            return []
+        hard = [
+            key for key in keys if key not in self.answers or (self.answers[key].bounds and not self.refuted)
+        ]
+        self.decider.decide(self.invariant, hard, self._record)
+        return hard
 
     def replay(self, key: CellKey, step: ConfirmedStep) -> None:
         if decision := self.decider.replay(self.invariant, key, step):
@@ -44,6 +53,12 @@ class FixedCells:
         self.answers.pop(key, None)
         self.refuted[key] = refutation
         self.on_refuted(key)
+
+    @property
+    def is_refuted_in_model(self) -> bool:
+        """Whether there are counterexamples, and all have the constants of the TLC model."""
+        found = [refutation.counterexample for refutation in self.refuted.values()]
+        return bool(found and self.decider.constants.model) and all(one.model for one in found)
 
     def is_unrefuted(self, key: CellKey) -> bool:
         """Whether the cell holds for the constants, at least within bounds."""
@@ -55,8 +70,8 @@ class FixedCells:
         return is_asked and key in self.answers and self.answers[key].holds_as_asked
 
     def _record(self, key: CellKey, decision: CellDecision) -> None:
-        if decision.meaning is None:
-            self.answers[key] = decision.answer
-        else:
+        if decision.meaning is not None:
             self.refute(key, self.search.read_step(key, decision.meaning))
+        elif decision.answer.result is not FiniteResult.UNKNOWN or key not in self.answers:
+            self.answers[key] = decision.answer
         self.on_answer()

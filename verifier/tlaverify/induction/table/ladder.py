@@ -43,6 +43,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("skip-answered", PremiseSearch.skip_answered_unless_easy),
     # The conjuncts that a cell needs for fixed constants mostly suffice for all.
     Sweep("cores", PremiseSearch.plan_cells),
+    # Init and stuttering need no choice of premises, so one step serves each of these columns.
+    Sweep("trivial-columns", PremiseSearch.prove_trivial_columns),
     # One step for a whole column encodes its action only once.
     Sweep("columns", PremiseSearch.prove_columns, only_large=True),
     # Assuming all conjuncts takes less time than the circuits that select premises.

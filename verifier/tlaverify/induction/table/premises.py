@@ -64,7 +64,7 @@ class PremiseSearch:
         return len(self.keys) > _FEW_CELLS
 
     def decide_new_rows(self) -> None:
-        self.fixed.decide((key for key in self.keys if key.conjunct in self.new_rows), is_brief=True)
+        self.fixed.decide_briefly(key for key in self.keys if key.conjunct in self.new_rows)
 
     def replay_counterexamples(self) -> None:
         for key in self.list_open():
@@ -72,14 +72,10 @@ class PremiseSearch:
                 self.fixed.replay(key, self.last.counterexamples[key])
 
     def decide_old_rows(self) -> None:
-        self.fixed.decide(
-            (key for key in self.list_open() if key.conjunct not in self.new_rows), is_brief=True
-        )
+        self.fixed.decide_briefly(key for key in self.list_open() if key.conjunct not in self.new_rows)
 
     def decide_hard_cells(self) -> None:
-        undecided = [key for key in self.list_open() if key not in self.fixed.answers]
-        self.fixed.decide(undecided, is_brief=False)
-        self._plan(key for key in undecided if self.fixed.is_unrefuted(key))
+        self._plan(filter(self.fixed.is_unrefuted, self.fixed.decide_fully(self.list_open())))
         self.prove_open(Depth.GLANCE)
 
     def skip_proofs(self) -> None:
@@ -188,15 +184,18 @@ class PremiseSearch:
             else:
                 del graph.plans[key], graph.failures[key]
 
+    def prove_trivial_columns(self) -> None:
+        self._prove_columns((INIT, self._graph.stuttering_column), frozenset(), Depth.GLANCE)
+
     def prove_columns(self) -> None:
-        columns = Counter(key.column for key in self.list_open())
-        keys = [CellKey(WHOLE, column) for column, count in columns.items() if count == len(self._all)]
-        if keys and not self.fixed.refuted:
-            # Theorems about sizes slow down every query, so only the single cells that need them cite them.
-            plan = CellPlan(
-                self._all, assumptions=self._list_harmless_assumptions(), quorums=self._has_quorums
-            )
-            self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
+        if not self.fixed.refuted:
+            self._prove_columns(self._columns, self._list_harmless_assumptions(), Depth.BRIEF)
+
+    def _prove_columns(self, columns: Iterable[int], assumptions: frozenset[Term], depth: Depth) -> None:
+        open_cells = Counter(key.column for key in self.list_open())
+        # Theorems about sizes slow down every query, so only the single cells that need them cite them.
+        plan = CellPlan(self._all, assumptions=assumptions, quorums=self._has_quorums)
+        self._try_plans(depth, {CellKey(WHOLE, i): plan for i in columns if open_cells[i] == len(self._all)})
 
     def _list_harmless_assumptions(self) -> frozenset[Term]:
         """A switch such as ``Lossy = FALSE`` narrows the theorem, so a cell gets it only if it needs it."""

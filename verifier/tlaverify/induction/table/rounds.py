@@ -7,7 +7,6 @@ import os
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
 from tlaverify.induction.engine.effort import Effort
@@ -45,9 +44,9 @@ def list_proved_plans(graph: ProofGraph) -> dict[CellKey, CellPlan]:
     return {key: plan for key, plan in graph.plans.items() if key in graph.proved and key.column != NEXT}
 
 
-def load_round(cache: ModuleCache, specification: Path, problem: Problem) -> Round:
+def load_round(cache: ModuleCache, problem: Problem) -> Round:
     """The last round, without what does not fit the specification any more."""
-    _, lines = cache.advice(_make_key(specification)) or ("", [])
+    _, lines = cache.advice(_make_key(problem)) or ("", [])
     columns = [column.name for column in list_columns(problem.system)]
     rows, plans, steps = {}, {}, {}
     for line in lines:
@@ -62,18 +61,20 @@ def load_round(cache: ModuleCache, specification: Path, problem: Problem) -> Rou
     return Round(rows, plans, steps)
 
 
-def save_round(cache: ModuleCache, specification: Path, problem: Problem, round_: Round) -> None:
+def save_round(cache: ModuleCache, problem: Problem, round_: Round) -> None:
     columns = [column.name for column in list_columns(problem.system)]
     entries = (
         *(("row", name, "", text) for name, text in round_.rows.items()),
         *(("plan", k.conjunct, columns[k.column], _write_plan(p, problem)) for k, p in round_.plans.items()),
         *(("step", k.conjunct, columns[k.column], _write_step(s)) for k, s in round_.counterexamples.items()),
     )
-    cache.keep_advice(_make_key(specification), "", [json.dumps(entry) for entry in entries])
+    cache.keep_advice(_make_key(problem), "", [json.dumps(entry) for entry in entries])
 
 
-def _make_key(specification: Path) -> tuple[str, str]:
-    return "inductive", os.path.realpath(specification)
+def _make_key(problem: Problem) -> tuple[str, str]:
+    """A module of lemmas shares its rounds with the module that defines the actions."""
+    system = problem.system
+    return "inductive", os.path.realpath((system.actions or [system])[0].place.path)
 
 
 def _write_plan(plan: CellPlan, problem: Problem) -> dict[str, object]:

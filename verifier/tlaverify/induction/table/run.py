@@ -182,7 +182,7 @@ class _Run:
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
         self._fixed = FixedCells(decider, invariant, search, self._on_ask, self._on_refuted)
-        last = load_round(cache.modules, context.question.file, self._problem) if cache else Round()
+        last = load_round(cache.modules, self._problem) if cache else Round()
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
         self.cells = PremiseSearch(
             self._builder,
@@ -236,7 +236,7 @@ class _Run:
         asked = {key.conjunct for key in self.cells.keys} - {self._candidate.added, *inductive}
         find_violations(
             self._context,
-            self._options.fixed_constants,
+            self._options.fixed_constants or self._fixed.is_refuted_in_model,
             [
                 Check(CheckKind.INVARIANT, c.name, c.formula)
                 for c in self._candidate.conjuncts
@@ -265,9 +265,7 @@ class _Run:
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         warnings += self._context.constants.offer_withheld() if needs_advice else ()
         if options.cache is not None:
-            save_round(
-                options.cache.modules, question.file, self._problem, self._view.make_round(self._texts)
-            )
+            save_round(options.cache.modules, self._problem, self._view.make_round(self._texts))
         assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
         unsaid = guess_assumptions(self._problem) if needs_advice and not interrupted else ()
         scope = self._builder.scope
