@@ -6,7 +6,7 @@ from pathlib import Path
 
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.walks import walks
+from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.read import read_system
 
 GOSSIP = r"""---- MODULE Gossip ----
@@ -20,8 +20,8 @@ Spec == Init /\ [][Next]_<<sent, known>>
 
 
 def test_a_walk_ends_where_the_successors_keep_doubling(tmp_path: Path) -> None:
-    """Without the bound on ``sent``, a walk of 60 steps would have to list 2^60 successors."""
+    """Without the bound on ``sent``, a walk to depth 60 would have to list 2^60 successors."""
     (tmp_path / "Gossip.tla").write_text(GOSSIP, encoding="utf-8")
     instance = Instance(read_system(load_module(tmp_path / "Gossip.tla").main), {})
-    states = walks(instance, instance.explore(5), 8, lambda _: True)
+    states = spread(instance, 24, lambda _: True)
     assert max(sent for sent, _ in states) == 13  # this state has 8,192 successors

@@ -6,9 +6,8 @@ because an action may need a larger instance.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
-from random import Random
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
@@ -20,7 +19,7 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.states.walks import random_walk
+from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -30,8 +29,8 @@ _FIRST_STATES: Final = 300
 """Nearly all actions of a correct specification occur within this many states."""
 _MAX_STATES: Final = 2_000
 """The number of states to explore if some actions have not occurred yet."""
-_WALKS: Final = (30, 100)
-"""The number and length of random behaviours, which reach actions that occur later."""
+_WALKED_STATES: Final = 3_000
+"""The number of states on random walks, which reach actions that occur later."""
 
 
 def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
@@ -45,7 +44,10 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         if idle and not complete:
             idle, complete = _idle(instance, _MAX_STATES)
         if idle and not complete:
-            _walk(instance, idle)
+            first_states = [*islice(instance.initial(), _FIRST_STATES)]
+            _strike_active(
+                idle, instance, spread(instance, _WALKED_STATES, lambda s: not is_huge(s), first_states)
+            )
             instance = small_instances(system, 1)[0]
             alone, complete = _idle(instance, _MAX_STATES) if idle else ({}, True)
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
@@ -103,7 +105,13 @@ def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
     """
     reached = instance.explore(limit)
     left = dict.fromkeys(set(range(len(instance.system.actions))) - set(reached.actions), False)
-    for state in reached.states:
+    _strike_active(left, instance, reached.states)
+    return left, reached.complete
+
+
+def _strike_active(left: dict[int, bool], instance: Instance, states: Iterable[State]) -> None:
+    """Remove the actions that change one of the states, and mark the others if they occur."""
+    for state in states:
         if not left:
             break
         steps = list(instance.steps(state))
@@ -113,24 +121,6 @@ def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
                 left[number] = True
                 if after != state or (final and _stutters(instance.system, instance.system.actions[number])):
                     del left[number]
-    return left, reached.complete
-
-
-def _walk(instance: Instance, idle: dict[int, bool]) -> None:
-    """Run random walks with a fixed seed, and remove from ``idle`` each action that changes the state."""
-    chance = Random(0)
-    count, length = _WALKS
-    first = [*dict.fromkeys(islice(instance.initial(), _FIRST_STATES))]
-
-    def step(state: State) -> State | None:
-        steps = [(n, after) for n, after in instance.steps(state) if after != state]
-        for number, _ in steps:
-            idle.pop(number, None)
-        return chance.choice(steps)[1] if steps and idle and not is_huge(state) else None
-
-    for _ in range(count):
-        if idle:
-            list(random_walk(chance.choice(first), length, step))
 
 
 def _constants(instance: Instance) -> str:

@@ -16,6 +16,7 @@ from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored, OutOfSteps
+from tlaverify.models.states.walks import random_walk
 from tlaverify.models.traces.trace import Violated, search_instance
 
 FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
@@ -77,12 +78,13 @@ class Walks:
             walks.walk(int(share * MANY_STATES), share * WALK_SECONDS)
         return walks
 
-    def _walk_from(self, state: State, end: float, depth: int) -> None:
+    def _walk_from(self, start: State, end: float, depth: int) -> None:
         # Each walk has its own favourite actions, so that some get deep into each part of the specification
         # (Groce et al., "Swarm testing", 2012).
         bias = self._chance.choice(_BIASES)
         weights = [self._chance.choice((1, 1, bias, bias * bias)) for _ in self._actions]
-        for _ in range(self._chance.choice(_WALK_STEPS) + depth):
+
+        def step(state: State) -> State | None:
             if state not in self._known:
                 self._known.add(state)
                 self.states.append(state)
@@ -90,8 +92,10 @@ class Walks:
             steps = ([s for s in self.list_successors(state, n) or () if s != state] for n in order)
             following = next(filter(None, steps), None)
             if following is None or is_huge(state) or METER.spent >= end:
-                return
-            state = self._chance.choice(following)
+                return None
+            return self._chance.choice(following)
+
+        list(random_walk(start, self._chance.choice(_WALK_STEPS) + depth, step))
 
     def list_successors(self, state: State, action: int) -> list[State] | None:
         """The successors under one action; None if it cannot be evaluated in this state."""

@@ -22,7 +22,7 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.states.walks import spread, walks
+from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace, TraceSearch, Violated, search_instance
@@ -55,6 +55,8 @@ _POOR_SAMPLE: Final = 20
 
 The small ones then probably disable some action.
 """
+_STATES_PER_START: Final = 4
+"""One in so many states of a sample is from the breadth-first search.  Walks from those get deeper."""
 _ANY_LENGTH: Final = 1_000_000
 """Stands for no limit."""
 
@@ -468,7 +470,8 @@ class Instances:
         elif not reached.complete:
             smaller = [s for s in self._made.values() if s and s.instance.constants == instance.constants]
             known = smaller[-1].states if smaller else []
-            states = list(dict.fromkeys([*known, *walks(instance, reached, limit, bounds)]))
+            start = states[:: max(1, _STATES_PER_START * len(states) // limit)]
+            states = list(dict.fromkeys([*known, *spread(instance, limit, bounds, start)]))
         self._checked.add(sample := Sample(instance, states, reached.complete, bounds, longest))
         return sample
 
