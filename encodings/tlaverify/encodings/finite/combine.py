@@ -52,6 +52,8 @@ class Combine:
         self.circuit: Final = circuit
         self.window: Sequence[int] = ()
         self._structures: Final[dict[Choice, Symbolic | None]] = {}
+        self.is_sparse = False
+        """Whether a state has a set of few unknown records.  Listing their values would undo that."""
 
     def all_of(self, parts: Iterable[Ternary]) -> Ternary:
         formulas = list(parts)
@@ -180,6 +182,8 @@ class Combine:
 
     def make_set(self, elements: Elements) -> Symbolic | None:
         elements = [pair for pair in elements if pair[1] != FALSE]
+        if self.is_sparse and any(isinstance(element, SymbolicFunction) for element, _ in elements):
+            return ListedSet(elements)
         if any(self.count_alternatives(element) > _MAX_PER_ELEMENT for element, _ in elements):
             return ListedSet(elements)
         items, defined = self.list_concrete(elements)

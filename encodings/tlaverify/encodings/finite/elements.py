@@ -112,6 +112,7 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
             most = grounder.cut_size(
                 limits.elements, f"at most {limits.elements} elements of each kind in a large set"
             )
+        grounder.combine.is_sparse = True
         # With its own unknowns, each kind of message is seen only by the formulas that are about it.
         kinds = [kind for kind in _list_united(grounder, base) for _ in range(most)]
         return ListedSet([(_pick_inner(grounder, kind), _new_membership(grounder)) for kind in kinds])

@@ -213,6 +213,8 @@ class StepBuilder:
         if isinstance(members, SETS) and not elements_of(members):
             return Choice({}), NEVER
         element = pick_witness(self._grounder, members)
+        if isinstance(members, ListedSet) and all(isinstance(e, Value) for e, _ in members.items):
+            members = or_undefined(self._combine.make_set(members.items))  # a lookup instead of a search
         return element, self._grounder.member(element, members)
 
     def _keep(self, part: _Part, state: SymbolicState) -> list[SymbolicStep]:

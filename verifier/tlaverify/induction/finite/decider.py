@@ -23,13 +23,15 @@ from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall, run_calls
+from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
+from tlaverify.solvers.schedule.run import run_calls
 
 INTERNAL_ERROR: Final = "internal error"
 """The beginning of the reason if the encoder has raised an exception."""
 _CELLS_PER_TASK: Final = 24
+_CELLS_PER_BRIEF_TASK: Final = 64
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
-_BRIEF_MEMORY: Final = 200
+_BRIEF_MEMORY: Final = 300
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
 
@@ -79,7 +81,9 @@ class CellDecider:
                 replace(s, memory=min(s.memory, _BRIEF_MEMORY), budget=s.budget * _BRIEF_BUDGET)
                 for s in systems
             ]
-        tasks = [CellsTask(s, invariant, batch, is_brief) for batch in self._split(keys) for s in systems]
+        tasks = [
+            CellsTask(s, invariant, batch, is_brief) for batch in self._split(keys, is_brief) for s in systems
+        ]
         found: dict[CellKey, dict[int, CellDecision]] = {key: {} for key in keys}
 
         def record(index: int, key: CellKey, answer: FiniteAnswer) -> None:
@@ -132,12 +136,12 @@ class CellDecider:
             number, self._formulas[number], tuple(key.conjunct for key in keys if key.column == number)
         )
 
-    def _split(self, keys: Sequence[CellKey]) -> list[tuple[ColumnTask, ...]]:
+    def _split(self, keys: Sequence[CellKey], is_brief: bool) -> list[tuple[ColumnTask, ...]]:
         batches: list[list[ColumnTask]] = [[]]
         for number in sorted({key.column for key in keys}):
             is_action = INIT < number < len(self._formulas) - 1
             load = sum(len(column.conjuncts) for column in batches[-1])
-            if is_action and load >= _CELLS_PER_TASK:
+            if is_action and load >= (_CELLS_PER_BRIEF_TASK if is_brief else _CELLS_PER_TASK):
                 batches.append([])
             batches[-1].append(self._make_column(number, keys))
         return [tuple(batch) for batch in batches]

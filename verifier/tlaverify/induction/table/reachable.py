@@ -18,7 +18,7 @@ from tlaverify.models.modelcheck.resources import ONE_PROCESS
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.systems.system import TransitionSystem
 
-_UNBOUNDED_DIVISOR: Final = 10
+_UNBOUNDED_DIVISOR: Final = 40
 """A conjunct that quantifies over all numbers is tested in fewer states: each costs some milliseconds."""
 
 

@@ -125,7 +125,9 @@ def _write_value(value: Value) -> object:
         return {"pairs": [[*map(_write_value, pair)] for pair in pairs(value).items()]}
     if isinstance(value, Model):
         return {"model": value.name}
-    return bool(value) if isinstance(value, Boolean) else value if isinstance(value, int | str) else None
+    if isinstance(value, Boolean):
+        return bool(value)
+    return value if isinstance(value, int | str) else None
 
 
 def _read_value(data: Any) -> Value:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Sequence, Set
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final, TypeVar
@@ -232,16 +232,23 @@ class _Run:
             self._fixed.decider.is_decisive and all(map(self._fixed.is_unrefuted, self.cells.keys))
         ):
             return
-        inductive = self._graph.find_inductive_subset()  # only the others can be false in a reachable state
-        asked = {key.conjunct for key in self.cells.keys} - {self._candidate.added, *inductive}
+        # The first conjunct to become false in a behaviour has a cell that fails.
+        failing = {
+            key.conjunct
+            for key in self._fixed.refuted or set(self.cells.keys).intersection(self._graph.list_open_cells())
+        }
+        self._explore(failing)
+        if self._violated:
+            self._explore(
+                {key.conjunct for key in self.cells.keys} - {*failing, *self._graph.find_inductive_subset()}
+            )
+
+    def _explore(self, names: Set[str]) -> None:
+        conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})
         find_violations(
             self._context,
             self._options.fixed_constants or self._fixed.is_refuted_in_model,
-            [
-                Check(CheckKind.INVARIANT, c.name, c.formula)
-                for c in self._candidate.conjuncts
-                if c.name in asked
-            ],
+            [Check(CheckKind.INVARIANT, conjunct.name, conjunct.formula) for conjunct in conjuncts],
             self._options.max_states or _SEARCHED_STATES,
             lambda answer: self._violated.update({answer.check.name: answer}),
         )

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from functools import partial
-from typing import TYPE_CHECKING, Any, Final, cast
+from typing import Any, Final, cast
 
-from tlaverify.solvers.pool import WorkerJob, death
+from tlaverify.solvers.pool import death
 from tlaverify.solvers.schedule.wire import pickle_message
 from tlaverify.solvers.worker import Progress
-
-if TYPE_CHECKING:
-    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _SILENCE_S: Final = 3_600.0
 """Budgets end the work, not the clock.  This only ends a worker that hangs."""
@@ -47,7 +43,10 @@ class CallJob:
     """The pool's job for a call.  ``on_result`` gets each result as soon as it arrives."""
 
     def __init__(
-        self, call: WorkerCall, on_result: Callable[[Any], None], is_cancelled: Callable[[], bool]
+        self,
+        call: WorkerCall,
+        on_result: Callable[[Any], None],
+        is_cancelled: Callable[[], bool] = lambda: False,
     ) -> None:
         self._call, self._on_result, self._is_cancelled = call, on_result, is_cancelled
         self._received = 0
@@ -74,36 +73,3 @@ class CallJob:
     def died(self, how: str, detail: str) -> bool:
         self._on_result(CallFailure(death(how, detail)[1]))
         return False
-
-
-def run_calls(calls: Sequence[WorkerCall], pool: WorkerPool, on_result: Callable[[int, Any], None]) -> None:
-    """Run the calls in parallel, and report each result with the index of its call.
-
-    The results come in the order of the calls, so that nothing depends on the number of workers.  Raises
-    KeyboardInterrupt if the pool's token is cancelled, and what ``on_result`` raises.
-    """
-    waiting: list[list[object]] = [[] for _ in calls]
-    running = list(range(len(calls)))
-
-    def release() -> None:
-        for index, results in enumerate(waiting[: running[0] + 1] if running else waiting):
-            while results and not is_cancelled():
-                on_result(index, results.pop(0))
-
-    def receive(index: int, result: object) -> None:
-        waiting[index].append(result)
-        release()
-
-    def is_cancelled() -> bool:
-        return pool.token is not None and pool.token.cancelled
-
-    jobs: list[WorkerJob] = [CallJob(call, partial(receive, i), is_cancelled) for i, call in enumerate(calls)]
-    try:
-        for job in pool.workers().run(jobs) if jobs else ():
-            running.remove(jobs.index(job))
-            release()
-    finally:
-        if running:
-            pool.close()
-    if is_cancelled():
-        raise KeyboardInterrupt

@@ -5,13 +5,15 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from typing import Final, cast
+from functools import partial
+from typing import Any, Final, cast
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
 from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.cache import Cache
+from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.job import Goal, ObligationJob
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, RunResult, result_for
@@ -166,3 +168,36 @@ def _results(goals: Iterable[Goal], workers: Workers, plan: Plan | None) -> Iter
         done = cast(ObligationJob, job)
         yield done.index, done.result()
     yield from ready
+
+
+def run_calls(calls: Sequence[WorkerCall], pool: WorkerPool, on_result: Callable[[int, Any], None]) -> None:
+    """Run the calls in parallel, and report each result with the index of its call.
+
+    The results come in the order of the calls, so that nothing depends on the number of workers.  Raises
+    KeyboardInterrupt if the pool's token is cancelled, and what ``on_result`` raises.
+    """
+    waiting: list[list[object]] = [[] for _ in calls]
+    running = list(range(len(calls)))
+
+    def release() -> None:
+        for index, results in enumerate(waiting[: running[0] + 1] if running else waiting):
+            while results and not is_cancelled():
+                on_result(index, results.pop(0))
+
+    def receive(index: int, result: object) -> None:
+        waiting[index].append(result)
+        release()
+
+    def is_cancelled() -> bool:
+        return pool.token is not None and pool.token.cancelled
+
+    jobs: list[WorkerJob] = [CallJob(call, partial(receive, i), is_cancelled) for i, call in enumerate(calls)]
+    try:
+        for job in pool.workers().run(jobs) if jobs else ():
+            running.remove(jobs.index(job))
+            release()
+    finally:
+        if running:
+            pool.close()
+    if is_cancelled():
+        raise KeyboardInterrupt
