@@ -8,9 +8,9 @@ none.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum
-from functools import cache, partial
+from functools import partial
 from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
@@ -24,9 +24,12 @@ from tlaverify.induction.finite.states import make_state
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.solvers.circuits import CircuitSolver
+from tlaverify.solvers.minimal import bisect
 
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
+_MAX_BRIEF_FAILURES: Final = 3
 _SMALL: Final = Limits(length=2, numbers=range(-1, 3))
 """For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time."""
 
@@ -85,27 +88,40 @@ class ColumnTask(NamedTuple):
 class CellsTask:
     """Some columns of a table.  They share the circuit of the invariant.
 
-    is_brief  whether to leave the remaining cells without an answer once one is hard.
+    is_brief  whether to leave hard cells without an answer, and to stop after a few.
+    optional  the premises to drop from each unsat core if possible, the first ones first.
+    primed    further premises, which hold in the next state.
     """
 
     system: FixedSystem
     invariant: Mapping[str, Term]
     columns: tuple[ColumnTask, ...]
     is_brief: bool = False
+    optional: tuple[str, ...] = ()
+    primed: Mapping[str, Term] = field(default_factory=dict)
 
 
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
     """Yield the conjunct, the column and the answer of each cell.  They depend only on the task."""
-    encode = cache(partial(_Encoding, task))
+    encodings: dict[tuple[Precision, Limits, bool], _Encoding] = {}
+
+    def encode(precision: Precision, limits: Limits, is_initial: bool) -> _Encoding:
+        key = precision, limits, is_initial
+        return encodings.get(key) or encodings.setdefault(key, _Encoding(task, *key))
+
     all_limits: Sequence[Limits] = _LIMITS
     if task.is_brief:
         all_limits = [_SMALL if _is_state_cut(task) else _LIMITS[0]]
+    failures = 0
     for column in task.columns:
+        if any(encoding.is_half_full for encoding in encodings.values()):
+            encodings.clear()
         for name in column.conjuncts:
             answer = _decide_cell(encode, column, name, all_limits)
-            if task.is_brief and answer.result is FiniteResult.UNKNOWN:
+            if not task.is_brief or answer.result is not FiniteResult.UNKNOWN:
+                yield name, column.number, answer
+            elif (failures := failures + 1) == _MAX_BRIEF_FAILURES:
                 return
-            yield name, column.number, answer
 
 
 def _is_state_cut(task: CellsTask) -> bool:
@@ -164,6 +180,11 @@ class _Encoding:
         self._too_large: dict[int | None, str] = {}
         self._grounding: Term = conjunction([*task.invariant.values()])
         self.overflow = self.doubt = ""
+
+    @property
+    def is_half_full(self) -> bool:
+        """Whether the steps of earlier columns may leave no room for another."""
+        return self._before is not None and self.grounder.circuit.share_used > 0.5
 
     def decide(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
         """None if the circuit has a model that the evaluator does not confirm."""
@@ -224,7 +245,10 @@ class _Encoding:
         )
         premises = [name]
         if goal.holds not in (TRUE, self._premises.get(name)):
-            assumed = [goal.fails, *self._premises.values()]
+            given = self._premises | {
+                n: self._ground(f, step.state).holds for n, f in self._task.primed.items()
+            }
+            assumed = [goal.fails, *given.values()]
             confirm = partial(self._replay, column, name)
             found = search.find(assumed, confirm, self._sizes)
             if found is NoModel.SPURIOUS and not grounder.is_exact and grounder.circuit.integer_inputs:
@@ -237,13 +261,26 @@ class _Encoding:
                 return FiniteAnswer(FiniteResult.UNKNOWN, reason="the solver's budget ran out")
             if found is NoModel.SPURIOUS:
                 return None
-            core = search.solver.read_core()
-            premises = [other for other, lit in self._premises.items() if lit in core]
+            premises = self._read_premises(search.solver, goal.fails, given, name)
         if not grounder.is_exact and grounder.circuit.integer_inputs:
             bounds.append(f"numbers that index a set or a function are at most {max(grounder.integers)}")
         bounds += grounder.cuts
         result = FiniteResult.BOUNDED if bounds else FiniteResult.HOLDS
         return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled)
+
+    def _read_premises(
+        self, solver: CircuitSolver, fails: Lit, given: Mapping[str, Lit], goal: str
+    ) -> list[str]:
+        if not self._task.optional:
+            core = solver.read_core()
+            return [name for name, lit in given.items() if lit in core]
+        # A core may name a costly premise where a cheap one would do, so it cannot guide this search.
+        needed = list(given)
+        for dropped in bisect([name for name in self._task.optional if name != goal], lambda: needed):
+            fewer = [name for name in needed if name not in dropped]
+            if solver.is_satisfiable([fails, *(given[name] for name in fewer)]) is False:
+                needed[:] = fewer
+        return needed
 
     def _replay(self, column: ColumnTask, name: str, model: Assignment) -> ConfirmedStep | None:
         step, search, _ = self._take_step(column)

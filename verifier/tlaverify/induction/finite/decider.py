@@ -70,19 +70,25 @@ class CellDecider:
         keys: Sequence[CellKey],
         on_decision: Callable[[CellKey, CellDecision], None],
         is_brief: bool = False,
+        *,
+        optional: Sequence[str] = (),
+        primed: Mapping[str, Term] | None = None,
     ) -> None:
         """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
 
         is_brief  whether to leave out the cells that are hard.
+        optional, primed  as in ``CellsTask``.
         """
-        systems = self._fix_systems(invariant) if keys else []
+        systems = self._fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
             systems = [
                 replace(s, memory=min(s.memory, _BRIEF_MEMORY), budget=s.budget * _BRIEF_BUDGET)
                 for s in systems
             ]
         tasks = [
-            CellsTask(s, invariant, batch, is_brief) for batch in self._split(keys, is_brief) for s in systems
+            CellsTask(s, invariant, batch, is_brief, tuple(optional), primed or {})
+            for batch in self._split(keys, is_brief)
+            for s in systems
         ]
         found: dict[CellKey, dict[int, CellDecision]] = {key: {} for key in keys}
 

@@ -73,6 +73,7 @@ class FixedSystem:
         atoms = [*given, *(term.value for term in written if isinstance(term, Num | Str))]
         least, most = _WINDOW
         top = max([least, *(atom + 1 for atom in atoms if isinstance(atom, int) and atom < most)])
+        top = top if limits.numbers is None else limits.numbers.stop  # a step may add one
         circuit = Circuit(self.memory * _NODES_PER_MIB)
         grounder = Grounder(
             circuit, self.definitions, range(-1, top + 1), self.memory * _FORMULAS_PER_MIB, precision

@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Bind, Term
 
 
 @dataclass
@@ -31,19 +35,42 @@ class FixedCells:
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
 
+    @cached_property
+    def by_cost(self) -> list[str]:
+        """The conjuncts other than types.  Those with the most bound variables slow a proof down most."""
+        system = self.decider.system
+
+        def count_bounds(name: str) -> int:
+            terms = (
+                term for whole in reached([self.invariant[name]], system.own) for term in subterms(whole)
+            )
+            return sum(len(term.bounds) for term in terms if isinstance(term, Bind))
+
+        return sorted(
+            (n for n, formula in self.invariant.items() if not list_typed(system, formula)),
+            key=count_bounds,
+            reverse=True,
+        )
+
     def decide_briefly(self, keys: Iterable[CellKey]) -> None:
         """Raises KeyboardInterrupt.  If the answers can settle the question, they get the full effort."""
-        self.decider.decide(self.invariant, list(keys), self._record, not self.decider.is_decisive)
+        if self.decider.is_decisive:
+            self.decider.decide(self.invariant, list(keys), self._record)
+        else:
+            self.decider.decide(
+                self.invariant, list(keys), self._record, is_brief=True, optional=self.by_cost
+            )
 
     def decide_fully(self, keys: Iterable[CellKey]) -> list[CellKey]:
-        """Decide the cells that a brief attempt has left out or bounded, and return them."""
+        """Decide the cells that a brief attempt has left out or bounded.  Returns the former."""
         if self.decider.is_decisive:
             return []
         hard = [
             key for key in keys if key not in self.answers or (self.answers[key].bounds and not self.refuted)
         ]
+        new = [key for key in hard if key not in self.answers]
         self.decider.decide(self.invariant, hard, self._record)
-        return hard
+        return new
 
     def replay(self, key: CellKey, step: ConfirmedStep) -> None:
         if decision := self.decider.replay(self.invariant, key, step):
