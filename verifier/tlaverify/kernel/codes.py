@@ -69,6 +69,7 @@ CODES: dict[str, str] = {
     "stale-translation": "a PlusCal algorithm and its translation no longer agree",
     "odd-field": "a record field that is probably misspelt",
     "idle-action": "an action never happens, or changes nothing, in the small instances explored",
+    "not-used": "a theorem of the user is not proved or cannot be read, so no cell cites it",
     "not-assumed": "the TLC model suggests an assumption that would hide behaviours",
     "contradictory": "the assumptions of a theorem contradict one another",
     "solvers-disagree": "one solver has a model of a query that another finds unsatisfiable",

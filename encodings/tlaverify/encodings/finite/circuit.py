@@ -61,6 +61,11 @@ class Circuit:
     def __len__(self) -> int:
         return self._next
 
+    @property
+    def share_used(self) -> float:
+        """How near the number of nodes is to its limit, from 0 to 1."""
+        return self._next / self._limit
+
     def new_input(self) -> Lit:
         """A free variable."""
         lit = self._fresh()

@@ -23,6 +23,8 @@ class Comment(StrEnum):
     IMPLIES = "Needed to prove {}."
     RESTATED = "A check of the model, in the form in which it is proved."
     INVARIANT = "The inductive invariant."
+    OPEN = "An open cell. Prove it here, and run verify inductive again."
+    FROM_ROWS = "Repeats {} for the conjuncts of the invariant."
     MAPPED = "What a step of {} does in the abstract specification."
     STEP = "What {} requires of each step."
     COVERED = "While {} is pending, some fair action is enabled."

@@ -17,6 +17,7 @@ class ModuleUnit:
     comment    is printed on the line above.
     title      a name that says more, for the module that people read.
     instance_of  the name of the module, if the unit defines an instance.
+    verbatim   for a unit that a person has written, its whole text.  ``statement`` then has its code.
     """
 
     keyword: str
@@ -26,6 +27,7 @@ class ModuleUnit:
     comment: str = ""
     title: str = ""
     instance_of: str = ""
+    verbatim: str = ""
 
     @property
     def identifier(self) -> str:
@@ -33,6 +35,8 @@ class ModuleUnit:
         return self.name.partition("(")[0]
 
     def text(self) -> str:
+        if self.verbatim:
+            return self.verbatim
         head = f"{self.keyword} {self.name} ==".lstrip()
         body = [f"{head} {self.statement}"]
         if not self.keyword or "\n" in self.statement or len(body[0]) > WIDTH:
@@ -51,6 +55,9 @@ class ProofModule:
     extends: tuple[str, ...]
     units: tuple[ModuleUnit, ...]
 
+    @property
+    def head(self) -> str:
+        return f" MODULE {self.name} ".center(WIDTH, "-") + f"\nEXTENDS {', '.join(self.extends)}"
+
     def text(self) -> str:
-        head = f" MODULE {self.name} ".center(WIDTH, "-") + f"\nEXTENDS {', '.join(self.extends)}"
-        return "\n\n".join([head, *(unit.text() for unit in self.units)]) + f"\n{'=' * WIDTH}\n"
+        return "\n\n".join([self.head, *(unit.text() for unit in self.units)]) + f"\n{'=' * WIDTH}\n"

@@ -90,15 +90,34 @@ def mismatch(asked: Conjecture, module: ModuleInfo, statement: Term | Sequent) -
 
 
 def certify_module(
-    asked: Conjecture, proof: Snapshot, results: Sequence[Result], prover: Prover
+    asked: Conjecture, proof: Snapshot, results: Sequence[Result], prover: Prover, name: str = ""
 ) -> Certificate:
-    """Check the last theorem of a generated module, given all its ``results`` in order."""
+    """Check the named or else the last theorem of a generated module, given all its ``results`` in order."""
     obligations = [o for theorem in proof.theorems.values() for o in theorem.obligations]
     proved = [r.id for r in results if r.proved]
     if proof.program is None or not obligations or proved != [o.id for o in obligations]:
         return Certificate("a step of the proof is not proved")
     module = proof.program.main
-    selected = SelectedModule(
+    selected = _select_module(proof)
+    standing = Standing(Project((selected,)), prover.options, prover.pool)
+    for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
+        standing.learn(selected, theorem.id, theorem.obligations, "" if theorem.obligations else "omitted")
+    claimed = next(
+        (theorem for theorem in module.theorems if name and theorem.name == name), module.theorems[-1]
+    )
+    return certify(asked, module, claimed.statement, obligations, standing, selected=selected)
+
+
+def audit_citations(proof: Snapshot, obligations: Sequence[Obligation], prover: Prover) -> dict[Cited, str]:
+    """Prove the theorems that these obligations of a generated module cite.  Returns the unproved ones."""
+    selected = _select_module(proof)
+    return Standing(Project((selected,)), prover.options, prover.pool).unproved(selected, obligations)
+
+
+def _select_module(proof: Snapshot) -> SelectedModule:
+    assert proof.program is not None
+    module = proof.program.main
+    return SelectedModule(
         proof.path,
         module.name,
         (),
@@ -108,10 +127,6 @@ def certify_module(
         snapshot=proof,
         roots=proof.roots,
     )
-    standing = Standing(Project((selected,)), prover.options, prover.pool)
-    for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
-        standing.learn(selected, theorem.id, theorem.obligations, "" if theorem.obligations else "omitted")
-    return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected=selected)
 
 
 class _Comparison:

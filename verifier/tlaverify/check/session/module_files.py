@@ -59,6 +59,16 @@ def replace_file(path: Path, before: bytes, after: bytes) -> None:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "make it writable") from None
 
 
+def create_file(path: Path, data: bytes) -> None:
+    """Raises UsageProblem if the file exists, or cannot be written."""
+    if path.exists():
+        raise UsageProblem(f"{path} was created in the meantime: nothing was written", "run it again")
+    try:
+        _write_atomically(Path(os.path.realpath(path)), data, None)
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
+
+
 def require_generated(path: Path) -> None:
     """Raise UsageProblem if the file exists and was written or changed by somebody else."""
     try:

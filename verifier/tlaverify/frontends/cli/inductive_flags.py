@@ -57,7 +57,7 @@ class InductiveFlags(ModelFlags, ProofFlags):
         typer.Option(
             "--write",
             metavar="[FILE]",
-            help="Write the proof if the invariant is inductive (default: MODULEInductive.tla).",
+            help="Write the proof, with a LEMMA for each open cell (default: MODULEInductive.tla).",
         ),
     ] = None
     reports: Annotated[

@@ -11,7 +11,6 @@ from tlaverify.api.induction import InductiveResult, inductive
 from tlaverify.api.job import Job
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
-from tlaverify.check.session.module_files import require_generated, write_generated
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
@@ -19,10 +18,17 @@ from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.frontends.cli.traces import check_module_file
-from tlaverify.induction.table.earlier_proof import find_lost_claim
-from tlaverify.induction.table.table import Cell, InvarianceClaim, LiveCells
+from tlaverify.induction.table.table import Cell, LiveCells
+from tlaverify.induction.written.target import ProofTarget
 from tlaverify.report.document import Document, to_json
-from tlaverify.report.inductive.text import MAX_DETAILS, cell_lines, live_lines, next_step_lines, table_text
+from tlaverify.report.inductive.text import (
+    MAX_DETAILS,
+    cell_lines,
+    live_lines,
+    next_step_lines,
+    table_text,
+    written_lines,
+)
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.inductive_flags import InductiveFlags
@@ -35,6 +41,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     """Answer the question of the command line. Raises UsageProblem."""
     settings = read_settings(flags.settings())
     file, target = _checked_files(selectors, flags, settings)
+    proof_file = None if target is None else ProofTarget.read(target)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     cells: LiveCells = {}
     job = Job(
@@ -75,7 +82,7 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
         console.diagnostics(result.diagnostics)
         if console.machine:
             reply(_describe(result, file, flags))  # it stays, even if a file cannot be written
-        written = _print_and_write(result, target, flags, console, printed)
+        written = _print_and_write(result, proof_file, flags, console, printed)
         if console.machine:
             reply(_describe(result, file, flags, written))
         if flags.reports:
@@ -123,7 +130,7 @@ def _checked_files(
 
 def _print_and_write(
     result: InductiveResult,
-    target: Path | None,
+    target: ProofTarget | None,
     flags: InductiveFlags,
     console: Console,
     printed: Sequence[str],
@@ -135,22 +142,16 @@ def _print_and_write(
         return None
     width = console.width or _WIDTH
     console.lines(table_text(table, width, flags.verbose, console.quiet, printed))
-    if target is None or table.proof is None:
-        console.lines([f"{target} is not written, because the invariant is not proved"] if target else [])
+    text = table.proof or table.draft
+    if target is None or text is None:
+        console.lines(
+            [f"{target.path} is not written, because the invariant is not proved"] if target else []
+        )
         console.lines(next_step_lines(table, width))
         return None
-    _require_nothing_lost(target, table.claim)
-    write_generated(target, table.proof)
-    console.text(f"written to {target}")
-    return str(target)
-
-
-def _require_nothing_lost(target: Path, claim: InvarianceClaim) -> None:
-    """Raise UsageProblem if the file has a claim that the proof lacks. No other file has its lemmas."""
-    require_generated(target)
-    if target.exists() and (lost := find_lost_claim(target.read_text(encoding="utf-8"), claim)):
-        message = f"{target} is not replaced: it proves {lost}, and the new proof does not"
-        raise UsageProblem(message, "name another file with --write FILE, or delete that one")
+    target.write(table)
+    console.lines(written_lines(table, target.path, width))
+    return str(target.path)
 
 
 def _write_reports(files: Sequence[Path], result: InductiveResult, document: Document) -> None:

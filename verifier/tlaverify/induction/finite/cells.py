@@ -91,6 +91,7 @@ class CellsTask:
     is_brief  whether to leave hard cells without an answer, and to stop after a few.
     optional  the premises to drop from each unsat core if possible, the first ones first.
     primed    further premises, which hold in the next state.
+    cuts_numbers  whether to take only small numbers if the state is cut anyway.
     """
 
     system: FixedSystem
@@ -99,6 +100,7 @@ class CellsTask:
     is_brief: bool = False
     optional: tuple[str, ...] = ()
     primed: Mapping[str, Term] = field(default_factory=dict)
+    cuts_numbers: bool = False
 
 
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
@@ -109,9 +111,9 @@ def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
         key = precision, limits, is_initial
         return encodings.get(key) or encodings.setdefault(key, _Encoding(task, *key))
 
-    all_limits: Sequence[Limits] = _LIMITS
-    if task.is_brief:
-        all_limits = [_SMALL if _is_state_cut(task) else _LIMITS[0]]
+    all_limits: Sequence[Limits] = _LIMITS[:1] if task.is_brief else _LIMITS
+    if task.cuts_numbers and _is_state_cut(task):
+        all_limits = [_SMALL]
     failures = 0
     for column in task.columns:
         if any(encoding.is_half_full for encoding in encodings.values()):
@@ -142,7 +144,7 @@ def _decide_cell(
     reasons = []
     for limits in all_limits:
         doubt = ""
-        for precision in (Precision.INTEGERS,) if limits.numbers else (Precision.EXACT, Precision.INTEGERS):
+        for precision in (Precision.EXACT, Precision.INTEGERS):
             encoding = encode(precision, limits, column.number == 0)
             answer = encoding.decide(column, name)
             if answer is not None and answer.result is not FiniteResult.UNKNOWN:

@@ -71,13 +71,14 @@ class CellDecider:
         on_decision: Callable[[CellKey, CellDecision], None],
         is_brief: bool = False,
         *,
+        cuts_numbers: bool = False,
         optional: Sequence[str] = (),
         primed: Mapping[str, Term] | None = None,
     ) -> None:
         """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
 
         is_brief  whether to leave out the cells that are hard.
-        optional, primed  as in ``CellsTask``.
+        cuts_numbers, optional, primed  as in ``CellsTask``.
         """
         systems = self._fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
@@ -86,7 +87,15 @@ class CellDecider:
                 for s in systems
             ]
         tasks = [
-            CellsTask(s, invariant, batch, is_brief, tuple(optional), primed or {})
+            CellsTask(
+                s,
+                invariant,
+                batch,
+                is_brief,
+                optional=tuple(optional),
+                primed=primed or {},
+                cuts_numbers=cuts_numbers,
+            )
             for batch in self._split(keys, is_brief)
             for s in systems
         ]

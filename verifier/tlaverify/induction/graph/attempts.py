@@ -23,7 +23,7 @@ from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
 """A single action gets more than a row, because it cannot be split if it fails."""
-_LONGER_FACTOR: Final = 4.75
+LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
 _UNTYPED: Final = Effort("", 0.1, ("untyped",))
 _HORIZONS: Final = Effort("", 0.95, HORIZONS)
@@ -133,7 +133,7 @@ def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
 
 def wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
     if cell.is_cut_short and not cell.plan.quorums:
-        yield replace(cell.plan, effort=Effort("first", _LONGER_FACTOR, ("typed-def",)))
+        yield replace(cell.plan, effort=LONGER)
 
 
 def assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:

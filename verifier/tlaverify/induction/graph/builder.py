@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import (
@@ -156,10 +157,13 @@ class CellBuilder:
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)
         self.outline.theorems[self.safe] = tuple(self.graph.rows)
 
-    def write_module(self, omitted: Mapping[CellKey, str] | None = None) -> ProofModule:
+    def write_module(
+        self, omitted: Mapping[CellKey, str] | None = None, more: Iterable[str] = ()
+    ) -> ProofModule:
         """Enter the cells into the rows, and write the module.  An open cell shows its last attempt.
 
         omitted  the cells that instead cite a lemma without a proof, each with the name of its lemma.
+        more     the names of units to write although no final theorem uses them.
         """
         graph = self.graph
         cells: dict[str, dict[int, CellProof]] = {name: {} for name in (WHOLE, *graph.rows)}
@@ -180,11 +184,12 @@ class CellBuilder:
         if step_goals := tuple(graph.select(Role.STEP_GOAL)):
             stuttering = self.prove_stuttering(graph.rows)
             self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
-        return write_proof(graph, self.outline, with_numbers=False)
+        return write_proof(graph, self.outline, with_numbers=False, more=more)
 
     def _omit(self, key: CellKey, lemma: str) -> CellProof:
         cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))
-        self.outline.above[lemma] = ModuleUnit("LEMMA", lemma, cell.statement)
+        if all(unit.name != lemma for unit in self.outline.own):
+            self.outline.on_own[lemma] = ModuleUnit("LEMMA", lemma, cell.statement, comment=Comment.OPEN)
         return replace(cell, proof=ByProof((lemma,)))
 
     def _join_cases(self, by_column: Mapping[int, CellProof]) -> CellProof:

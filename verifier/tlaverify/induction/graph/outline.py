@@ -79,6 +79,8 @@ class Outline:
     corollaries  the fact to cite beside a fact.
     derived      the goals that their theorems derive from the invariant.
     libraries    the further modules to extend if a name is used.
+    own          the user's units, each also without its proof.  They follow ``above``.
+    on_own       the generated lemmas that follow them.
     lists_actions_once  whether a USE expands the actions for all steps of a consecution.
     """
 
@@ -98,6 +100,8 @@ class Outline:
     corollaries: dict[str, str] = field(default_factory=dict)
     derived: set[str] = field(default_factory=set)
     libraries: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    own: dict[ModuleUnit, ModuleUnit] = field(default_factory=dict)
+    on_own: dict[str, ModuleUnit] = field(default_factory=dict)
     lists_actions_once: bool = False
 
     def take_name(self, preferred: str) -> str:

@@ -37,14 +37,19 @@ STUTTERING: Final = "0"
 """The label of the stuttering step, which no conjunct can have as its name."""
 
 
-def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) -> ProofModule:
-    """The whole module.  Without numbers, the label of a cell is the name of its conjunct."""
+def write_proof(
+    graph: ProofGraph, outline: Outline, with_numbers: bool = True, more: Iterable[str] = ()
+) -> ProofModule:
+    """The whole module.  Without numbers, the label of a cell is the name of its conjunct.
+
+    more  the names of units to write although no final theorem uses them.
+    """
     units = list(_write_preamble(graph, outline))
     for induction in outline.inductions.values():
         units += _write_induction(graph, outline, induction)
     for name, unit in outline.below.items():
         units.append(_write_step_lemma(graph, outline, name) if name in outline.step_lemmas else unit)
-    return _keep_used(graph, outline, units, outline.theorems, with_numbers)
+    return _keep_used(graph, outline, units, (*outline.theorems, *more), with_numbers)
 
 
 def write_trial(
@@ -55,7 +60,7 @@ def write_trial(
     Each has the same obligations as in the whole module without numbers, so no cell is proved twice.
     """
     open_end = DraftStep("", "QED", OpenLeaf())
-    units = [replace(unit, proof=None) for unit in _write_preamble(graph, outline)]
+    units = [outline.own.get(unit) or replace(unit, proof=None) for unit in _write_preamble(graph, outline)]
     units += (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
     units += (unit for unit in outline.below.values() if unit.title)  # they define the step goals
     for lemma, own in cells.items():
@@ -72,9 +77,9 @@ def write_trial(
     return _keep_used(graph, outline, units, cells)
 
 
-def write_fact(graph: ProofGraph, outline: Outline, name: str) -> ProofModule:
-    """A module that proves only this auxiliary theorem."""
-    return _keep_used(graph, outline, list(_write_preamble(graph, outline)), [name])
+def write_fact(graph: ProofGraph, outline: Outline, *names: str) -> ProofModule:
+    """A module that proves only these auxiliary theorems."""
+    return _keep_used(graph, outline, list(_write_preamble(graph, outline)), names)
 
 
 def find_cell_id(outline: Outline, lemma: str, key: CellKey) -> str:
@@ -99,7 +104,9 @@ def _keep_used(
     roots: Iterable[str],
     with_numbers: bool = False,
 ) -> ProofModule:
-    used = set(roots)
+    used = {*roots, *(unit.name for unit in outline.own if not unit.keyword)}
+    if outline.own:  # the preamble has the invariant already
+        units = list(dict.fromkeys(units))
     kept: list[ModuleUnit] = []
     for unit in reversed(units):
         if unit.identifier not in used:
@@ -180,7 +187,11 @@ def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]
         if row.definition:
             comment = Comment.TYPES if row.role is Role.TYPES else row.comment
             yield ModuleUnit("", name, row.definition, comment=comment)
-    yield from outline.above.values()
+    own = {unit.name for unit in outline.own}
+    yield from (unit for name, unit in outline.above.items() if name not in own)
+    if own:
+        yield from (_write_invariant(graph, outline, induction) for induction in outline.inductions.values())
+    yield from (*outline.own, *outline.on_own.values())
 
 
 def _write_invariant(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> ModuleUnit:

@@ -104,17 +104,20 @@ class QuestionContext:
         assumed: Sequence[Term],
         proof: Snapshot,
         results: Sequence[Result],
+        *,
         omitted: Container[str] = (),
+        theorem: str = "",
     ) -> str | None:
         """Why the proof does not show ``Spec => claim`` under the assumptions; None if it does.
 
         Every search for a property of the specification ends here.  No other code may call it proved.
 
         omitted  the lemmas of the proof's own module that are decided in another way.
+        theorem  the name of the theorem that states the claim, unless it is the last.
         """
         system = self.subject.system
         asked = Conjecture(system.module, builtin("=>", system.specification, claim), tuple(assumed))
-        certificate = certify_module(asked, proof, results, self.prover)
+        certificate = certify_module(asked, proof, results, self.prover, theorem)
         unproved = {
             cited: state
             for cited, state in certificate.unproved.items()

@@ -169,12 +169,9 @@ def _inherit_model(
                 folders = [Path(model.module.path).parent, *roots]
                 own = extend_module(workspace, question.file, folders, (), [model.module.name])
             # The user has named the properties, and those are about the module's Spec if there is one.
-            unused = (
-                "invariants",
-                "properties",
-                *(("specification", "init", "next") if own_spec(own.main) else ()),
-            )
+            unused = ("properties", *(("specification", "init", "next") if own_spec(own.main) else ()))
             sections = {key: names for key, names in model.configuration.others.items() if key not in unused}
+            sections["invariants"] = tuple(filter(own.main.scope.lookup, sections.get("invariants", ())))
             return replace(
                 model, program=own, configuration=replace(model.configuration, others=sections, listed=())
             )

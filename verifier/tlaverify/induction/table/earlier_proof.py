@@ -12,7 +12,7 @@ from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InvarianceClaim
 
 _DEFINITION: Final = re.compile(r"^(\w+) ==(.*(?:\n .*)*)", re.MULTILINE)
-_THEOREM: Final = re.compile(r"^THEOREM \w+ ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)
+_THEOREM: Final = re.compile(r"^THEOREM (\w+) ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)
 _INVARIANT: Final = re.compile(rf"{THEOREMS[0]}\d*")
 
 
@@ -35,7 +35,9 @@ def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
 
 
 def _read_last_theorem(text: str) -> str:
-    return " ".join(["", *_THEOREM.findall(text)][-1].split())
+    """The theorem about the whole invariant.  Those about its properties may follow it."""
+    theorems = {name: " ".join(statement.split()) for name, statement in _THEOREM.findall(text)}
+    return theorems.get(THEOREMS[-1]) or ["", *theorems.values()][-1]
 
 
 def _read_conjuncts(text: str) -> dict[str, str]:

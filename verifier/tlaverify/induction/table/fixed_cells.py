@@ -58,19 +58,25 @@ class FixedCells:
             self.decider.decide(self.invariant, list(keys), self._record)
         else:
             self.decider.decide(
-                self.invariant, list(keys), self._record, is_brief=True, optional=self.by_cost
+                self.invariant,
+                list(keys),
+                self._record,
+                is_brief=True,
+                cuts_numbers=True,
+                optional=self.by_cost,
             )
 
-    def decide_fully(self, keys: Iterable[CellKey]) -> list[CellKey]:
-        """Decide the cells that a brief attempt has left out or bounded.  Returns the former."""
-        if self.decider.is_decisive:
-            return []
-        hard = [
-            key for key in keys if key not in self.answers or (self.answers[key].bounds and not self.refuted)
-        ]
-        new = [key for key in hard if key not in self.answers]
-        self.decider.decide(self.invariant, hard, self._record)
-        return new
+    def decide_patiently(self, keys: Iterable[CellKey]) -> list[CellKey]:
+        """Decide the cells that a brief attempt has left out, and return them."""
+        hard = [key for key in keys if key not in self.answers]
+        self.decider.decide(self.invariant, hard, self._record, cuts_numbers=True)
+        return hard
+
+    def decide_for_all_numbers(self, keys: Iterable[CellKey]) -> None:
+        """Look again at the cells that hold only within the bounds of a first look."""
+        if not self.decider.is_decisive:
+            bounded = [key for key in keys if key in self.answers and self.answers[key].bounds]
+            self.decider.decide(self.invariant, bounded, self._record, is_brief=True)
 
     def replay(self, key: CellKey, step: ConfirmedStep) -> None:
         if decision := self.decider.replay(self.invariant, key, step):

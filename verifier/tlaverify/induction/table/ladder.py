@@ -43,6 +43,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("skip-answered", PremiseSearch.skip_answered_unless_easy),
     # The conjuncts that a cell needs for fixed constants mostly suffice for all.
     Sweep("cores", PremiseSearch.plan_cells),
+    # The user has proved a cell by hand only because all other rows have failed.
+    Sweep("stated-cells", PremiseSearch.cite_stated_cells),
     # Init and stuttering need no choice of premises, so one step serves each of these columns.
     Sweep("trivial-columns", PremiseSearch.prove_trivial_columns),
     # One step for a whole column encodes its action only once.
@@ -69,6 +71,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped", Depth.BRIEF, attempts.encode_without_types),
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     Rung("horizons", Depth.BRIEF, attempts.bound_instances),
+    # The user's theorems have the ideas that solvers lack, and a finished row may imply an open one.
+    Sweep("theorems", PremiseSearch.cite_theorems),
     # Some counterexamples need three elements, or values that only a behaviour builds.
     Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
     # The library's theorems about sizes slow down the cells that do not need them.

@@ -7,13 +7,14 @@ counterexamples (ADR 045).  ``ladder.py`` gives the order of these sweeps, and t
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.graph.attempts import LONGER, Depth
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.graph.facts.operators import find_uses
@@ -24,6 +25,7 @@ from tlaverify.induction.table.counterexamples import Scopes
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
+from tlaverify.induction.written.theorems import UserTheorems
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
@@ -46,6 +48,7 @@ class PremiseSearch:
     builder: CellBuilder
     prover: CellProver
     fixed: FixedCells
+    theorems: UserTheorems
     typed: Sequence[str]
     last: Round
     new_rows: Container[str]
@@ -63,6 +66,12 @@ class PremiseSearch:
     def is_large(self) -> bool:
         return len(self.keys) > _FEW_CELLS
 
+    @property
+    def _has_cores(self) -> bool:
+        """Whether most open cells know their premises, so that they are cheap to prove one by one."""
+        keys = self.list_open()
+        return 2 * sum(map(self.fixed.is_unrefuted, keys)) > len(keys)
+
     def decide_new_rows(self) -> None:
         self.fixed.decide_briefly(key for key in self.keys if key.conjunct in self.new_rows)
 
@@ -75,7 +84,7 @@ class PremiseSearch:
         self.fixed.decide_briefly(key for key in self.list_open() if key.conjunct not in self.new_rows)
 
     def decide_hard_cells(self) -> None:
-        self._plan(filter(self.fixed.is_unrefuted, self.fixed.decide_fully(self.list_open())))
+        self._plan(filter(self.fixed.is_unrefuted, self.fixed.decide_patiently(self.list_open())))
         self.prove_open(Depth.GLANCE)
 
     def skip_proofs(self) -> None:
@@ -123,7 +132,27 @@ class PremiseSearch:
         return bool(self._graph.families)
 
     def prove_open(self, depth: Depth) -> None:
-        self._prove(depth, self.list_open())
+        """Cells of one row mostly fail for the same reason, so a costly failure ends the work on its row.
+
+        With the full budget it ends all work, if too many cells are open for the table to pass.
+        """
+        keys = self.list_open()
+        if depth < Depth.THOROUGH or self.options.only:
+            self._prove(depth, keys)
+            return
+        while keys:
+            batch = (
+                keys[:1] if depth is Depth.FULL else [*{key.conjunct: key for key in reversed(keys)}.values()]
+            )
+            self._prove(depth, batch)
+            failed = {key.conjunct for key in batch if key not in self._graph.proved}
+            if failed and depth is Depth.FULL and len(self.list_open()) > MAX_OPEN_STEPS:
+                return
+            keys = [
+                key
+                for key in keys
+                if key not in batch and (depth is Depth.FULL or key.conjunct not in failed)
+            ]
 
     def prove_remembered(self) -> None:
         if self.options.fixed_constants:
@@ -136,8 +165,22 @@ class PremiseSearch:
         self._try_plans(Depth.GLANCE, {k: p for k, p in plans.items() if k.conjunct == WHOLE})
         self._try_plans(Depth.GLANCE, {key: plans[key] for key in self.list_open() if key in plans})
 
+    def cite_stated_cells(self) -> None:
+        self._try_in_turn(self.theorems.list_direct_plans, FIRST_PASSES)
+
+    def cite_theorems(self) -> None:
+        self._try_in_turn(self.theorems.list_plans, LONGER)
+
+    def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]], effort: Effort) -> None:
+        """Each cell may rest on those that were proved before it."""
+        for key in self.list_open():
+            for plan in suggest(key):
+                self._try_plans(Depth.GLANCE, {key: replace(plan, effort=effort)})
+                if key in self._graph.proved:
+                    break
+
     def prove_plainly(self) -> None:
-        if not self.fixed.refuted and not self._do_conjuncts_mislead():
+        if not self.fixed.refuted and not self._has_cores and not self._do_conjuncts_mislead():
             self.prove_from_all_conjuncts()
 
     def refine_in_first_scope(self) -> None:
@@ -148,6 +191,8 @@ class PremiseSearch:
         self._refine_premises(Scopes.SMALLEST)
 
     def refine_in_larger_scopes(self) -> None:
+        self.fixed.decide_for_all_numbers(self.list_open())
+        self.skip_after_counterexample()
         self._refine_premises(Scopes.LARGER)
         self.skip_after_counterexample()
         self.prove_open(Depth.BRIEF)
@@ -176,11 +221,14 @@ class PremiseSearch:
     def _try_plans(self, depth: Depth, plans: Mapping[CellKey, CellPlan]) -> None:
         """Keep only those of the plans that lead to a proof."""
         graph, before = self._graph, dict(self._graph.plans)
+        failures = dict(graph.failures)
         graph.plans.update(plans)
         self._prove(depth, plans)
         for key in plans.keys() - graph.proved:
             if key in before:
                 graph.plans[key] = before[key]
+                if plans[key].draft and key in failures:  # a search begins with the plan of the last failure
+                    graph.failures[key] = failures[key]
             else:
                 del graph.plans[key], graph.failures[key]
 
@@ -188,8 +236,12 @@ class PremiseSearch:
         self._prove_columns((INIT, self._graph.stuttering_column), frozenset(), Depth.GLANCE)
 
     def prove_columns(self) -> None:
-        if not self.fixed.refuted:
-            self._prove_columns(self._columns, self._list_harmless_assumptions(), Depth.BRIEF)
+        if self.fixed.refuted:
+            return
+        assumptions = self._list_harmless_assumptions()
+        self._prove_columns([1], assumptions, Depth.BRIEF)
+        if CellKey(WHOLE, 1) in self._graph.proved or not self._has_cores:  # else the others would fail, too
+            self._prove_columns(self._columns, assumptions, Depth.BRIEF)
 
     def _prove_columns(self, columns: Iterable[int], assumptions: frozenset[Term], depth: Depth) -> None:
         open_cells = Counter(key.column for key in self.list_open())

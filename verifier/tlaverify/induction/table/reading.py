@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import os
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import (
     Question,
@@ -19,11 +22,14 @@ from tlaverify.induction.question.subject import (
 from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
+from tlaverify.induction.written.proof_file import ProofFile, is_proof_file, read_proof_file
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Level, Term, conjunction, is_builtin_of, ref
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Level, Term, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -116,3 +122,45 @@ def list_initialisers(system: TransitionSystem) -> tuple[str, ...]:
             found.append(symbol)
     assumed = symbols_in(conjunction(system.assumed), system.own)
     return () if assumed.keys() & found else tuple(symbol.name for symbol in found)
+
+
+def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]]) -> dict[str, Term]:
+    """The parts of the candidate that are no lemmas; empty if it has no lemmas.
+
+    A named invariant is a property, unless it only strengthens some invariants of the TLC model.
+    """
+    model, system = context.subject.model, context.subject.system
+    checked = () if model is None else model.configuration.named("invariants")
+
+    def find_checked(formula: Term) -> Iterator[tuple[str, Term]]:
+        for part in conjuncts(formula):
+            if isinstance(part, Apply) and not part.args and part.op in system.own:
+                if part.op.name in checked:
+                    yield part.op.name, part
+                elif not system.own[part.op].recursive and is_builtin(
+                    body := system.own[part.op].body, "/\\"
+                ):
+                    yield from find_checked(body)
+
+    found: dict[str, Term] = {}
+    for name, formula in given[: len(given) - len(context.question.lemmas)]:
+        inner = dict(find_checked(formula))
+        # A model that checks only the types does not say which of the other conjuncts matter.
+        has_property = any(not list_typed(system, part) for part in inner.values())
+        found |= inner if has_property else {re.sub(r"\W", "_", name): formula}
+    return {} if {*found.values()} == {formula for _, formula in given} else found
+
+
+def read_last_proof(context: QuestionContext) -> ProofFile:
+    """The file that an earlier run has written, if any.
+
+    Raises DiagnosticError if it has a syntax error.
+    """
+    path = context.trials.path
+    if (
+        not path.is_file()
+        or not os.access(path, os.R_OK)
+        or not is_proof_file(path.read_text(encoding="utf-8", errors="replace"))
+    ):
+        return ProofFile()
+    return read_proof_file(read_source(path))

@@ -41,7 +41,11 @@ class Round:
 
 def list_proved_plans(graph: ProofGraph) -> dict[CellKey, CellPlan]:
     """The plans of the proved cells and columns."""
-    return {key: plan for key, plan in graph.plans.items() if key in graph.proved and key.column != NEXT}
+    return {
+        key: plan
+        for key, plan in graph.plans.items()
+        if key in graph.proved and key.column != NEXT and not plan.draft
+    }
 
 
 def load_round(cache: ModuleCache, problem: Problem) -> Round:

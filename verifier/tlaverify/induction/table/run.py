@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence, Set
+import os
+from collections.abc import Callable, Iterator, Sequence, Set
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final, TypeVar
 
-from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
@@ -38,7 +38,13 @@ from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
-from tlaverify.induction.table.reading import list_initialisers, list_left_out, read_candidate
+from tlaverify.induction.table.reading import (
+    list_initialisers,
+    list_left_out,
+    list_properties,
+    read_candidate,
+    read_last_proof,
+)
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import list_generated, starts_from_candidate
 from tlaverify.induction.table.table import (
@@ -50,6 +56,10 @@ from tlaverify.induction.table.table import (
     ModelOutcome,
 )
 from tlaverify.induction.table.view import CellView, select_cells
+from tlaverify.induction.written.proof_file import ProofFile
+from tlaverify.induction.written.table_proof import TableProof
+from tlaverify.induction.written.theorems import UserTheorems
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
@@ -162,7 +172,6 @@ class _Run:
         """The results for which ``--recheck`` has contradicted the cache."""
         self._asked = 0
         self._violated: dict[str, ModelAnswer] = {}
-        self._proof: str | None = None
         self._objection, self._vacuous, self._is_answered = "", False, False
         self._warnings, self._in_model = context.subject.warnings, ModelOutcome()
         self._unmet: Sequence[Hypothesis] | None = None
@@ -178,6 +187,10 @@ class _Run:
             self._builder.outline.libraries[candidate.added] = list_missing_modules(
                 self._system.module, [invariant[candidate.added]]
             )
+        file = ProofFile() if options.fixed_constants else read_last_proof(context)
+        self._module = TableProof(
+            self._builder, self._trials, candidate, list_properties(context, given), file
+        )
         search = CounterexampleSearch(
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
@@ -188,13 +201,14 @@ class _Run:
             self._builder,
             cell_prover,
             self._fixed,
+            UserTheorems(self._builder, self._trials, self._fixed),
             typed=candidate.types,
             last=last,
             new_rows={name for name, text in self._texts.items() if last.rows.get(name) != text},
             keys=select_cells([*invariant], list_columns(self._system), options.only),
             options=options,
         )
-        self._view = CellView(self.cells)
+        self._view = CellView(self.cells, self._module)
 
     @property
     def is_decided(self) -> bool:
@@ -212,9 +226,12 @@ class _Run:
         """Check the proved cells again as one proof, and make sure that the answer is not vacuous."""
         unproved, work = self._graph.list_open_cells(), 0.0
         if not unproved or not all(map(self._fixed.suffices, self._view.keys)):
-            text, self._objection, work = self._check_proof()
-            self._proof = None if unproved else text
+            self._objection, work = self._check_proof()
         self._is_answered = not self._objection
+        if self._options.wants_proof:  # the file has them all, and fails if one does
+            self.cells.theorems.audit(
+                u.name for u in self._builder.outline.own if u.keyword and u.name.isidentifier()
+            )
         if self._unmet and (unmet := require_consistent(self._problem, self._context.prover, work)):
             self._warnings += (possibly_vacuous(None, unmet),)
         initial = [
@@ -267,8 +284,10 @@ class _Run:
         """Save the round for the next run, and return the table."""
         question, subject, options = self._context.question, self._context.subject, self._options
         is_answered, in_model = self._is_answered and not interrupted, self._in_model
+        is_proved = not self._graph.list_open_cells()
         needs_advice = not (is_answered or options.fixed_constants)
         warnings = self._warnings + in_model.warnings + self._view.list_defects()
+        warnings += (*self._module.warnings, *self._list_unproved_theorems())
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         warnings += self._context.constants.offer_withheld() if needs_advice else ()
         if options.cache is not None:
@@ -303,11 +322,11 @@ class _Run:
             constants=self._fixed.decider.constants,
             only_model=options.fixed_constants,
             is_answered=is_answered,
-            draft=self._write_proof() if options.wants_proof else None,
+            draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),
             initialisers=list_initialisers(self._system),
             unsaid=tuple(map(self._show, unsaid)),
-            proof=self._proof if is_answered and not in_model.violated else None,
+            proof=self._write_file() if is_proved and is_answered and not in_model.violated else None,
             objection=self._objection,
             vacuous=self._vacuous,
             warnings=warnings,
@@ -347,7 +366,9 @@ class _Run:
         if self._fixed.refuted or any(map(self._fixed.suffices, self._graph.list_open_cells())):
             return set()
         cited = (plan.assumptions for plan in self._graph.plans.values())
-        return set(self._problem.from_model).difference(*cited, *self._graph.premises_of_facts.values())
+        return set(self._problem.from_model).difference(
+            *cited, self._module.list_cited_assumptions(), *self._graph.premises_of_facts.values()
+        )
 
     def _search_unless_failed(self, name: str, search: Callable[[], T]) -> T | None:
         """Run ``search``, unless the cache records that it failed for this specification and these types."""
@@ -358,20 +379,20 @@ class _Run:
     def _list_assumed(self) -> list[Term]:
         return [formula for _, formula in self._problem.list_assumptions(self._list_unused_assumptions())]
 
-    def _write_proof(self) -> str:
-        builder, candidate = self._builder, self._candidate
-        goal = builder.scope.print_operand(candidate.formula)
-        parts = (conjunct.name for conjunct in candidate.conjuncts if not conjunct.defined)
-        by_parts = ByProof((), (builder.whole, *builder.scope.name_symbols(candidate.opened), *parts))
-        relation = "=>" if candidate.added else "<=>"
-        builder.conclude(goal, DraftStep("1", f"{builder.whole} {relation} {goal}", by_parts))
-        return builder.write_module(
-            {key: self._view.lemmas[key] for key in self._graph.list_open_cells()}
-        ).text()
+    def _list_omitted(self) -> dict[CellKey, str]:
+        return {key: self._view.lemmas[key] for key in self._graph.list_open_cells()}
 
-    def _check_proof(self) -> tuple[str | None, str, float]:
-        """The proof's text or an objection, and the nominal seconds of its hardest step."""
-        text = self._write_proof()
+    def _write_file(self) -> str:
+        file = os.path.relpath(self._context.question.file, self._trials.path.parent)
+        return self._module.write_file(self._list_omitted(), ("verify", "inductive", file, "--write"))
+
+    def _list_unproved_theorems(self) -> Iterator[Diagnostic]:
+        for name, state in self.cells.theorems.unproved.items():
+            yield Diagnostic("not-used", f"the theorem {name} is not used, as it is {state}", severity="note")
+
+    def _check_proof(self) -> tuple[str, float]:
+        """An objection to the proof, if there is one, and the nominal seconds of its hardest step."""
+        text = self._module.write_needed(self._list_omitted()).text()
         holding = [self._view.lemmas[key] for key in self._view.keys if self._fixed.suffices(key)]
         snapshot = self._trials.read(text)
         results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
@@ -380,11 +401,13 @@ class _Run:
             *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
             *(f"{r.step} is not proved: {explain_failure(r)}" for r in results if not r.proved),
-            self._context.find_objection(claim, self._list_assumed(), snapshot, results, holding) or "",
+            self._context.find_objection(
+                claim, self._list_assumed(), snapshot, results, omitted=holding, theorem=self._builder.safe
+            )
+            or "",
         )
-        objection = objections[0]
         hardest = max((result.work for result in results), default=0.0)
-        return None if objection else text, objection, hardest
+        return objections[0], hardest
 
     def _show_conjunct(self, conjunct: Conjunct) -> str:
         body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula

@@ -10,11 +10,11 @@ from typing import Final
 from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
 from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate
-from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.columns import Column, list_columns
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.rounds import Round, list_proved_plans
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
+from tlaverify.induction.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Symbol, is_builtin
@@ -46,16 +46,13 @@ def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[
 class CellView:
     """``keys`` has all cells, and ``lemmas`` the name under which a proof module would leave each open."""
 
-    def __init__(self, cells: PremiseSearch) -> None:
+    def __init__(self, cells: PremiseSearch, proof: TableProof) -> None:
         self._cells, self._fixed, self._graph = cells, cells.fixed, cells.builder.graph
         self.columns: Final = list_columns(self._graph.system)
         self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
         self.lemmas: Final[dict[CellKey, str]] = {}
-        taken = set(cells.builder.scope.taken)
         for key in self.keys:
-            words = re.findall(r"[A-Za-z0-9_]+", self.columns[key.column].name)
-            self.lemmas[key] = pick_unused_name("_".join((key.conjunct, *words)), taken)
-            taken.add(self.lemmas[key])
+            self.lemmas[key] = proof.name_lemma(key, self.columns[key.column].name, {*self.lemmas.values()})
 
     def find_status(self, key: CellKey) -> CellStatus | None:
         """None if nothing has been tried yet."""
@@ -73,7 +70,9 @@ class CellView:
     def build_cell(self, key: CellKey, interrupted: bool = False) -> Cell:
         status, plan = self.find_status(key) or CellStatus.UNKNOWN, self._graph.find_proved_plan(key)
         premises = plan.premises if plan and not plan.implied else tuple(self._graph.rows)
-        stated = self._cells.builder.state_cell(key, CellPlan(premises))
+        stated = self._cells.builder.state_cell(
+            key, CellPlan(premises, plan.primed if plan and not plan.implied else ())
+        )
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)

@@ -15,7 +15,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.language.syntax.ast import Span
@@ -53,13 +53,14 @@ class Blanked:
 
     ``text`` has the same lines as the source.  Tabs and wide characters are padded with spaces.  For lines
     with these, ``tabs`` maps the columns back (line -> the source column for each column in ``text``).
-    ``starts`` are the offsets of the lines.
+    ``starts`` are the offsets of the lines.  ``blocks`` has the spans of the ``(* *)`` comments.
     """
 
     text: str
     pragmas: tuple[Pragma, ...]
     starts: tuple[int, ...]
     tabs: dict[int, list[int]]
+    blocks: tuple[Span, ...] = field(default=(), kw_only=True)
 
     def position(self, offset: int) -> tuple[int, int]:
         """The line and column in the source, from 1."""
@@ -102,6 +103,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
         )
     pieces = [_to_blanks(text[: header.start()])]
     pragmas: list[Pragma] = []
+    blocks: list[Span] = []
     depth = 0
     at = header.start()
     while True:
@@ -135,6 +137,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             unended.append((start, problem.diagnostics[0]))
         if kind == "block":
             end = _block_end(source, view, text, start)
+            blocks.append(view.span(start, end))
             if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
                 pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
         if kind in ("block", "line", "quote"):
@@ -149,7 +152,7 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             if depth == 0:
                 break
     pieces.append(_to_blanks(text[at:]))
-    return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs)
+    return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs, blocks=tuple(blocks))
 
 
 def _to_blanks(text: str) -> str:

@@ -47,6 +47,7 @@ class CellJson:
     formula: str
     premises: Sequence[str]
     reason: str
+    lemma: str
     bounds: Sequence[str]
     counterexample: CounterexampleJson | None
     next: Suggestion | None
@@ -163,6 +164,7 @@ def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
         formula=cell.formula,
         premises=cell.premises,
         reason=cell.reason,
+        lemma=cell.lemma,
         bounds=cell.bounds,
         counterexample=_describe_counterexample(cell),
         next=as_suggestion(words.cell_next_step(table, cell)) if cell.is_open or cell.refutation else None,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
 from typing import Final
 
 from tlaverify.induction.table.table import (
@@ -15,6 +16,7 @@ from tlaverify.induction.table.table import (
     InductionTable,
     LiveCells,
 )
+from tlaverify.kernel.words import plural
 from tlaverify.report.inductive import words
 
 _WORDS: Final = {
@@ -41,6 +43,7 @@ _MARKS: Final = {
     None: "-",
 }
 _FALSE: Final = " (false)"
+_MAX_LEMMAS: Final = 12
 MAX_DETAILS: Final = 3
 """The number of traces and open cells that are printed in full, unless all are wanted."""
 
@@ -77,8 +80,18 @@ def table_text(
         yield from textwrap.wrap(f"note: {note}", width, subsequent_indent="  ")
 
 
-def next_step_lines(table: InductionTable, width: int) -> Iterator[str]:
-    step = words.next_step(table)
+def written_lines(table: InductionTable, file: Path, width: int) -> Iterator[str]:
+    yield f"written to {file}"
+    if lemmas := [cell.lemma for cell in table.cells if cell.lemma]:
+        listed = ", ".join(lemmas[:_MAX_LEMMAS]) + (", ..." if lemmas[_MAX_LEMMAS:] else "")
+        yield from textwrap.wrap(
+            f"it has {plural(len(lemmas), 'lemma')} without a proof: {listed}", width, subsequent_indent="  "
+        )
+        yield from next_step_lines(table, width, str(file))
+
+
+def next_step_lines(table: InductionTable, width: int, written: str | None = None) -> Iterator[str]:
+    step = words.next_step(table) if written is None else words.step_after_writing(table, written)
     advice = f"{step.advice}:" if step.command else step.advice
     yield from textwrap.wrap(f"next: {advice}", width, subsequent_indent="  ")
     if step.command:

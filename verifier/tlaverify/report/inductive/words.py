@@ -227,6 +227,16 @@ def next_step(table: InductionTable) -> NextStep:
     )
 
 
+def step_after_writing(table: InductionTable, file: str) -> NextStep:
+    if table.proof is not None:
+        return NextStep("check the proof", shlex.join(["verify", "all", file]))
+    open_ = [cell.lemma for cell in table.cells if cell.lemma and not cell.was_skipped]
+    if not open_ or not (table.passes or table.conclusion is Inductiveness.UNKNOWN):
+        return next_step(table)
+    advice = "prove them there, or add lemmas that help, and run this command again; a search may begin one"
+    return NextStep(advice, shlex.join(["verify", "prove", f"{file}!{open_[0]}"]))
+
+
 def list_findings(table: InductionTable) -> list[Cell]:
     """The cells to explain: the counterexamples, the new ones first, and then the open cells."""
     refuted = sorted(table.select_cells(CellStatus.COUNTEREXAMPLE), key=lambda cell: not cell.is_new)
@@ -250,8 +260,8 @@ def cell_next_step(table: InductionTable, cell: Cell) -> NextStep:
         if table.unsaid:
             flags = (word for formula in table.unsaid for word in ("--assume", formula))
             return NextStep("the proof may need an assumption that the module lacks", command(table, *flags))
-        advice = f"state a lemma from which {cell.conjunct} follows more directly, or try a larger budget"
-        return NextStep(advice, command(table, "--budget", "4"))
+        advice = f"write the proof with this cell as LEMMA {cell.lemma}, and prove it there"
+        return NextStep(advice, command(table, "--write"))
     if cell.column.kind == "init":
         return NextStep(f"correct {cell.conjunct} or Init, or add a missing assumption with --assume")
     if cell.column.kind == "stuttering":

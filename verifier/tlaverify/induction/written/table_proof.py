@@ -1,0 +1,177 @@
+"""The proof module of a table, with the text that the user has added to its last version."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
+from dataclasses import replace
+from textwrap import wrap
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.recipe import THEOREMS, Recipe
+from tlaverify.check.proofs.rename import words_in
+from tlaverify.check.proofs.wrap import WIDTH
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate, join_steps
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.writer import list_words, write_fact
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.table.conjuncts import CandidateInvariant
+from tlaverify.induction.written.proof_file import Piece, ProofFile
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.term import Term
+
+
+class TableProof:
+    """Puts the user's units into the builder's outline, and writes the module.
+
+    properties  by their names, the parts of the candidate that get theorems of their own.  The other
+                conjuncts are lemmas, which a repair may change.
+    warnings    about the user's units that cannot be used.
+    """
+
+    def __init__(
+        self,
+        builder: CellBuilder,
+        trials: CellTrials,
+        candidate: CandidateInvariant,
+        properties: Mapping[str, Term],
+        file: ProofFile,
+    ) -> None:
+        self._builder, self._outline, self._trials = builder, builder.outline, trials
+        self._candidate, self._file = candidate, file
+        self.warnings: Final[list[Diagnostic]] = []
+        self._corollaries = {
+            pick_unused_name(f"{name}Holds", builder.scope.taken): p for name, p in properties.items()
+        }
+        self._late: list[ModuleUnit] = []
+        """The user's units that use the final theorems, or that cannot be read.  No cell uses them."""
+        self._retired: list[str] = []
+        self._take_over(_select_kept(file.pieces, self._reserved))
+        self._set_aside_unreadable()
+
+    @property
+    def _finals(self) -> set[str]:
+        builder = self._builder
+        return {builder.initiation, builder.consecution, builder.safe, *self._corollaries}
+
+    @property
+    def _reserved(self) -> set[str]:
+        return {*self._finals, self._builder.whole, *self._builder.graph.rows, *self._outline.assumptions}
+
+    def name_lemma(self, key: CellKey, column: str, taken: Set[str]) -> str:
+        """The name under which the cell is left open.  The user's attempt to prove it keeps its name."""
+        builder = self._builder
+        statement = builder.state_cell(key, CellPlan(tuple(builder.graph.rows))).statement
+        for unit in self._outline.own.values():
+            if unit.keyword and unit.verbatim.split()[1:] == [unit.name, "==", *statement.split()]:
+                return unit.name
+        preferred = "_".join((key.conjunct, *re.findall(r"[A-Za-z0-9_]+", column)))
+        return pick_unused_name(preferred, builder.scope.taken | taken)
+
+    def list_cited_assumptions(self) -> list[Term]:
+        """The assumptions from the TLC model that the user's units cite."""
+        words = {word for unit in self._outline.own for word in list_words(unit)}
+        return [formula for formula, name in self._builder.scope.optional.items() if name in words]
+
+    def write_needed(self, omitted: Mapping[CellKey, str], more: Iterable[str] = ()) -> ProofModule:
+        """The module with only those of the user's theorems that it needs."""
+        builder, candidate = self._builder, self._candidate
+        goal = builder.scope.print_operand(candidate.formula)
+        parts = (conjunct.name for conjunct in candidate.conjuncts if not conjunct.defined)
+        opened = builder.scope.name_symbols(candidate.opened)
+        link = f"{builder.whole} {'=>' if candidate.added else '<=>'} {goal}"
+        builder.conclude(goal, DraftStep("1", link, ByProof((), (builder.whole, *opened, *parts))))
+        for name, formula in self._corollaries.items():
+            own = builder.scope.print_operand(formula)
+            step = DraftStep("1", f"{goal} => {own}", ByProof((), tuple(n for n in opened if n != own)))
+            proof = join_steps([step], (), (builder.safe, "PTL"))
+            self._outline.below[name] = ModuleUnit(
+                "THEOREM", name, f"{builder.scope.specification} => []{own}", proof
+            )
+        return builder.write_module(omitted, (*self._corollaries, *more))
+
+    def write_file(self, omitted: Mapping[CellKey, str], command: Sequence[str]) -> str:
+        """The text of the file, with all that the user has written."""
+        own = [*self._outline.own, *self._late]
+        module = self.write_needed(omitted, [word for unit in own for word in (unit.name, *list_words(unit))])
+        theorems = [u.name for u in module.units if u.keyword in ("LEMMA", "THEOREM") and u.proof is not None]
+        listed = wrap(", ".join(theorems), WIDTH, initial_indent=THEOREMS, subsequent_indent=THEOREMS)
+        recipe = ModuleUnit("", "", "", verbatim="\n".join([Recipe(tuple(command)).comment(), *listed]))
+        module = replace(module, units=(recipe, *module.units, *self._late))
+        return self._file.write(
+            module, {unit.verbatim for unit in own}, [*self._retired, *self._list_dropped(module)]
+        )
+
+    def _list_dropped(self, module: ProofModule) -> Iterator[str]:
+        """The conjuncts that have left the invariant.  If they came from --lemma, no other file has them."""
+        present = {replace(unit, comment="").text() for unit in module.units}
+        rows = [
+            w
+            for piece in self._file.pieces
+            if piece.name == self._builder.whole
+            for w in words_in(piece.code)[1:]
+        ]
+        return (
+            p.text for p in self._file.pieces if p.name in rows and p.is_generated and p.text not in present
+        )
+
+    def _take_over(self, pieces: Sequence[Piece]) -> None:
+        late, reserved = self._finals, self._reserved
+        for number, piece in enumerate(pieces):
+            keyword = "THEOREM" if piece.is_theorem else ""
+            unit = ModuleUnit(keyword, piece.name or f"#{number}", piece.code, verbatim=piece.text)
+            if piece.name in reserved:
+                self._retired.append(piece.text)
+                self._warn(
+                    f"{piece.name} is generated anew; --write moves your version behind the module's end"
+                )
+            elif late.isdisjoint(words_in(piece.code)):
+                self._outline.own[unit] = replace(
+                    unit, statement=piece.stated, verbatim=piece.stated.strip("\n") or piece.text
+                )
+            else:
+                late.add(unit.name)
+                self._late.append(unit)
+            self._builder.scope.taken.add(unit.name)
+        if pieces:
+            self._outline.extends = deduplicate((*self._outline.extends, *self._file.extends))
+
+    def _set_aside_unreadable(self) -> None:
+        own, unreadable = self._outline.own, []
+        order = list(own)
+        while own:
+            text = write_fact(self._builder.graph, self._outline, *(unit.name for unit in own)).text()
+            if not (problems := self._trials.read(text).diagnostics):
+                break
+            line = problems[0].annotations[0].place.line if problems[0].annotations else 0
+            above = [unit for unit in own if text.count("\n", 0, text.index(unit.verbatim)) < line]
+            if not above:
+                raise DiagnosticError(problems[:1])
+            del own[above[-1]]
+            unreadable.append(above[-1])
+            self._warn(
+                f"{above[-1].statement.split('==')[0].strip()[:60]} is not used: {problems[0].message}"
+            )
+        self._late[:0] = sorted(unreadable, key=order.index)
+
+    def _warn(self, message: str) -> None:
+        self.warnings.append(Diagnostic("not-used", f"{self._trials.path}: {message}", severity="warning"))
+
+
+def _select_kept(pieces: Sequence[Piece], reserved: Container[str]) -> list[Piece]:
+    """The user's pieces with their comments, and the generated ones that they use."""
+    kept: list[Piece] = []
+    used: set[str] = set()
+    for piece in reversed(pieces):
+        is_needed = piece.name in used and piece.name not in reserved and not piece.code.startswith("ASSUME")
+        if piece.is_generated and not is_needed:
+            continue
+        if kept and not piece.code.strip():
+            kept[0] = replace(kept[0], text=f"{piece.text}\n{kept[0].text}")
+        else:
+            kept.insert(0, piece)
+        used.update(() if piece.name in reserved else words_in(piece.code))
+    return kept

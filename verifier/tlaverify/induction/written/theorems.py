@@ -1,0 +1,278 @@
+r"""Suggest plans that use the user's proved theorems, also in the next state.
+
+A theorem ``Inv /\ P => Q`` about one state has *rows*, the conjuncts of the table among its hypotheses, and a
+*rest* ``P => Q``.  A cell assumes the rows by their names, and expands only the rest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.session.certificate import audit_citations
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.induction.finite.decider import CellDecision
+from tlaverify.induction.graph.attempts import MOST_PASSES
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.trials import CellTrials, list_obligations
+from tlaverify.induction.graph.writer import write_fact
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.table.conjuncts import split_candidate
+from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, conjunction, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, called, show
+from tlaverify.language.semantics.scope import FactEntry
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.obligations.formula import close, implication, matrix
+
+_MAX_THEOREMS: Final = 8
+"""Each one is proved again, and makes the queries larger.  Those nearest to the cell's words come first."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Theorem:
+    """``opened`` has the definitions that hide its rows, and ``goals`` the rows that it shows."""
+
+    name: str
+    level: Level
+    rows: tuple[str, ...]
+    rest: Term
+    goals: tuple[str, ...]
+    opened: tuple[str, ...]
+
+
+class UserTheorems:
+    """The theorems of the specification's modules and of the proof file.
+
+    unproved  the states of those that were considered, but are not proved.
+    """
+
+    def __init__(self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells) -> None:
+        self._builder, self._graph, self._trials, self._fixed = builder, builder.graph, trials, fixed
+        self._audited: set[str] = set()
+        self._restated: dict[str, tuple[str, str] | None] = {}
+        self.unproved: Final[dict[str, str]] = {}
+
+    def list_direct_plans(self, key: CellKey) -> Iterator[CellPlan]:
+        """Plans for a cell that a theorem states, perhaps together with other cells."""
+        above = self._builder.outline.system.above_actions
+        action = self._list_words(self._builder.list_terms(key, CellPlan())[:1])
+        stating = [
+            t for t in self._theorems if key.conjunct in t.goals and action <= self._list_words([t.rest])
+        ]
+        for theorem in self._keep_proved(stating):
+            for definitions in dict.fromkeys(((), theorem.opened, deduplicate((*theorem.opened, *above)))):
+                yield CellPlan(
+                    deduplicate((*theorem.rows, key.conjunct)), draft=ByProof((theorem.name,), definitions)
+                )
+
+    def list_plans(self, key: CellKey) -> Iterator[CellPlan]:
+        """Plans that add theorems, or the other conjuncts in the next state, to the cell's own plan."""
+        plan, finished = self._graph.plans[key], self._list_finished(key)
+        words = self._list_words(self._builder.list_terms(key, plan))
+        shared = {
+            t: len(words & self._list_words([t.rest]))
+            for t in self._theorems
+            if t.level <= Level.STATE or not t.goals
+        }
+        near = self._keep_proved(sorted(filter(shared.get, shared), key=lambda t: -shared[t])[:_MAX_THEOREMS])
+        of_state = [t for t in near if t.level is Level.STATE and key.column != INIT]
+        in_next = [t for t in of_state if set(t.rows) <= set(finished)]
+        others = [t for t in near if t.level is not Level.STATE]
+        if chosen := self._choose_premises(key, finished, of_state, in_next):
+            premises, primed = ([n for n in self._graph.rows if n + mark in chosen] for mark in ("", "'"))
+            now, after = ([t for t in of_state if t.name + mark in chosen] for mark in ("", "'"))
+            if primed or now or after:
+                few = replace(plan, premises=tuple(premises), primed=tuple(primed))
+                for more in ([], others):
+                    yield self._cite(key, few, [*now, *more], after)
+        if near:
+            yield self._cite(key, plan, others, [])
+            yield self._cite(key, plan, [*of_state, *others], in_next)
+        for theorem in near:
+            yield self._cite(key, plan, [theorem], [theorem] if theorem in in_next else [])
+
+    def _list_finished(self, key: CellKey) -> list[str]:
+        """The rows that the cell may assume in the next state: they are proved for its action without it."""
+        graph, dependent = self._graph, [key.conjunct]
+        for name in dependent:  # grows during the iteration
+            dependent += {
+                k.conjunct: None
+                for k in graph.proved
+                if name in graph.plans[k].primed and k.conjunct not in dependent
+            }
+        proved = (name for name in graph.rows if graph.find_proved_plan(CellKey(name, key.column)))
+        return [name for name in proved if name not in dependent and key.column != INIT]
+
+    def _choose_premises(
+        self, key: CellKey, finished: Sequence[str], now: Sequence[_Theorem], after: Sequence[_Theorem]
+    ) -> Container[str]:
+        """A minimal unsat core for fixed constants.  Conjuncts are dropped first, and theorems last."""
+        fixed = self._fixed
+        if not fixed.is_unrefuted(key):
+            return ()
+        # A theorem with parameters would need an instance for each combination of them.
+        stated, primed = (
+            {t.name + m: t.rest for t in group if not isinstance(t.rest, Bind)}
+            for m, group in (("", now), ("'", after))
+        )
+        optional = [*(name + mark for name in fixed.by_cost for mark in ("", "'")), *stated, *primed]
+        primed |= {f"{name}'": fixed.invariant[name] for name in fixed.by_cost if name in finished}
+        found: dict[CellKey, CellDecision] = {}
+        decider = replace(fixed.decider, system=self._system)
+        decider.decide(
+            {**fixed.invariant, **stated},
+            [key],
+            found.__setitem__,
+            is_brief=True,
+            cuts_numbers=True,
+            optional=optional,
+            primed=primed,
+        )
+        return found[key].answer.premises if found else ()
+
+    def _cite(
+        self, key: CellKey, plan: CellPlan, now: Sequence[_Theorem], after: Sequence[_Theorem]
+    ) -> CellPlan:
+        plan = replace(plan, draft=None, effort=None)
+        plain = self._builder.build_cell(key, plan).citations
+        facts = [
+            names[i] for i, group in enumerate((now, after)) for t in group if (names := self._restate(t))
+        ]
+        used = symbols_in(
+            conjunction([t.rest for t in (*now, *after) if t.level is Level.STATE]), self._system.own
+        )
+        return replace(
+            plan,
+            premises=deduplicate((*plan.premises, *(row for theorem in now for row in theorem.rows))),
+            primed=deduplicate((*plan.primed, *(row for theorem in after for row in theorem.rows))),
+            draft=ByProof((*plain.facts, *facts), deduplicate((*plain.definitions, *self._name(used)))),
+        )
+
+    def _restate(self, theorem: _Theorem) -> tuple[str, str] | None:
+        """The names of the lemmas that derive its rest from its rows, in this state and in the next."""
+        if theorem.level is Level.CONSTANT:
+            return theorem.name, theorem.name
+        if theorem.name not in self._restated:
+            outline, taken = self._builder.outline, self._builder.scope.taken
+            now, after = (pick_unused_name(theorem.name + suffix, taken) for suffix in ("Now", "Next"))
+            rest = show(theorem.rest, ONE_LINE, names=NamesAt(self._system.module.scope))
+            statement = f"{AND.join(theorem.rows)} => ({rest})" if theorem.rows else rest
+            proof, comment = ByProof((theorem.name,), theorem.opened), Comment.FROM_ROWS.format(theorem.name)
+            outline.on_own[now] = ModuleUnit("LEMMA", now, statement, proof, comment)
+            outline.on_own[after] = ModuleUnit("LEMMA", after, f"({statement})'", ByProof((now, "PTL")))
+            obligations = self._read(*((now, after) if theorem.level is Level.STATE else (now,)))[1]
+            is_proved = obligations and all(r.proved for r in self._trials.check(obligations, MOST_PASSES))
+            self._restated[theorem.name] = (now, after) if is_proved else None
+        return self._restated[theorem.name]
+
+    def _read(self, *names: str) -> tuple[Snapshot, list[Obligation]]:
+        snapshot = self._trials.read(write_fact(self._graph, self._builder.outline, *names).text())
+        obligations = [] if snapshot.diagnostics else list_obligations(snapshot)
+        return snapshot, [obligation for obligation in obligations if obligation.step.split("!")[1] in names]
+
+    def _keep_proved(self, theorems: Sequence[_Theorem]) -> list[_Theorem]:
+        self.audit([theorem.name for theorem in theorems])
+        return [theorem for theorem in theorems if theorem.name not in self.unproved]
+
+    def audit(self, names: Iterable[str]) -> None:
+        """Prove the named theorems, with all that they cite.  The certificate does not rely on this."""
+        if new := tuple(name for name in names if name not in self._audited):
+            self._trials.status(f"checking {', '.join(new)}")
+            probe = pick_unused_name("Cited", self._builder.scope.taken)
+            self._builder.outline.on_own[probe] = ModuleUnit("LEMMA", probe, "TRUE", ByProof(new))
+            snapshot, obligations = self._read(probe)
+            if obligations:
+                states = audit_citations(snapshot, obligations, self._trials.prover)
+                self.unproved.update(
+                    {cited.name.rpartition("!")[2]: state for cited, state in states.items()}
+                )
+            else:
+                self.unproved.update(dict.fromkeys(new, "not checked"))
+            self._audited.update(new)
+
+    @cached_property
+    def _system(self) -> TransitionSystem:
+        """The system in a module that has the user's units."""
+        system, own = self._graph.system, self._builder.outline.own
+        program = self._read(*self._graph.rows, *(unit.name for unit in own))[0].program if own else None
+        return system if program is None else replace(system, module=program.main)
+
+    @cached_property
+    def _theorems(self) -> list[_Theorem]:
+        found: list[_Theorem] = []
+        for name, entry in self._system.module.exports.items():
+            if isinstance(entry, FactEntry) and entry.theorem and not entry.library and not entry.params:
+                with suppress(DiagnosticError):
+                    found += self._analyse(name, entry.statement)
+        return found
+
+    def _analyse(self, name: str, statement: Term | Sequent) -> Iterator[_Theorem]:
+        formula = _as_formula(statement)
+        if formula is None or (level := level_of(formula, self._system.definitions)) is Level.TEMPORAL:
+            return
+        bounds: list[Bound] = []
+        hypotheses: list[Term] = []
+        while is_builtin(formula, "=>") or (isinstance(formula, Bind) and formula.binder is Binder.FORALL):
+            if isinstance(formula, Bind):
+                own, formula = open_bind(formula)
+                bounds += own
+            else:
+                hypotheses, formula = [*hypotheses, *conjuncts(formula.args[0])], formula.args[1]
+        opened: list[str] = []
+        matches = {part: self._match_rows(part, opened) for part in hypotheses}
+        rows = deduplicate(row for found in matches.values() if all(found) for row in found)
+        rest = implication(tuple(part for part, found in matches.items() if not all(found)), formula)
+        shown = (part.args[0] if is_builtin(part, "'") else part for part in conjuncts(formula))
+        goals = deduplicate(row for part in shown for row in self._match_rows(part, opened))
+        yield _Theorem(name, level, rows, forall(bounds, rest), goals, deduplicate(opened))
+
+    def _match_rows(self, formula: Term, opened: list[str]) -> list[str]:
+        """The row of each conjunct, or an empty name.  The definitions that show this join ``opened``."""
+        if formula.free or level_of(formula, self._system.definitions) > Level.STATE:
+            return [""]
+        split, rows = split_candidate(self._system, [("Part", formula)]), self._graph.rows
+        by_formula = {canonical(row.formula): name for name, row in rows.items()}
+        named = {part.name for part in split.conjuncts if part.defined and part.name in rows}
+        found = [
+            p.name if p.name in named else by_formula.get(canonical(p.formula), "") for p in split.conjuncts
+        ]
+        if any(found):
+            opened += (*self._name(split.opened), *(name for name in found if name not in named))
+        return found
+
+    def _name(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
+        names, own = NamesAt(self._system.module.scope), self._system.own
+        return deduplicate(
+            called(symbol, names) for symbol in symbols if symbol in own and not own[symbol].recursive
+        )
+
+    def _list_words(self, terms: Sequence[Term]) -> set[Symbol]:
+        symbols = symbols_in(conjunction(terms), self._system.own)
+        return {symbol for symbol in symbols if symbol.kind not in (Kind.BUILTIN, Kind.BOUND)}
+
+
+def _as_formula(statement: Term | Sequent) -> Term | None:
+    """None for a sequent that declares more than constants."""
+    if isinstance(statement, Term):
+        return statement
+    if any(
+        isinstance(e, New) and (e.symbol.arity or e.symbol.level > Level.CONSTANT) for e in statement.context
+    ):
+        return None
+    schema = matrix(statement, lambda term: term, lambda _: frozenset())
+    return None if schema is None else close(schema, lambda _: frozenset())
