@@ -114,8 +114,10 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
             )
         grounder.combine.is_sparse = True
         # With its own unknowns, each kind of message is seen only by the formulas that are about it.
-        kinds = [kind for kind in _list_united(grounder, base) for _ in range(most)]
-        return ListedSet([(_pick_inner(grounder, kind), _new_membership(grounder)) for kind in kinds])
+        guards = {kind: _new_prefix(grounder, most) for kind in _list_united(grounder, base)}
+        return ListedSet(
+            [(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own]
+        )
     elements, defined = grounder.list_elements(base)
     chosen = [
         (element, grounder.circuit.and_((guard, _new_membership(grounder)))) for element, guard in elements
@@ -158,10 +160,16 @@ def _pick_sequence(grounder: Grounder, space: Space, most: int | None) -> Symbol
     if most is None:
         length = grounder.limits.length
         most = grounder.cut_size(length, f"sequences of at most {length} elements")
+    there = _new_prefix(grounder, most)
+    return make_sequence([_pick_inner(grounder, space.parts[0]) for _ in there], there)
+
+
+def _new_prefix(grounder: Grounder, count: int) -> list[Lit]:
+    """Unknown literals, each of which implies those before it."""
     there = [TRUE]
-    for _ in range(most):
+    for _ in range(count):
         there.append(grounder.circuit.and_((there[-1], _new_membership(grounder))))
-    return make_sequence([_pick_inner(grounder, space.parts[0]) for _ in range(most)], there[1:])
+    return there[1:]
 
 
 def _pick_inner(grounder: Grounder, members: Symbolic) -> Symbolic:

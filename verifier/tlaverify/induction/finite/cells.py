@@ -29,7 +29,7 @@ from tlaverify.solvers.minimal import bisect
 
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
-_MAX_BRIEF_FAILURES: Final = 3
+_MAX_BRIEF_FAILURES: Final = 5
 _SMALL: Final = Limits(length=2, numbers=range(-1, 3))
 """For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time."""
 
@@ -273,15 +273,21 @@ class _Encoding:
     def _read_premises(
         self, solver: CircuitSolver, fails: Lit, given: Mapping[str, Lit], goal: str
     ) -> list[str]:
-        if not self._task.optional:
-            core = solver.read_core()
-            return [name for name, lit in given.items() if lit in core]
-        # A core may name a costly premise where a cheap one would do, so it cannot guide this search.
-        needed = list(given)
-        for dropped in bisect([name for name in self._task.optional if name != goal], lambda: needed):
+        optional = [name for name in self._task.optional if name != goal]
+        core = solver.read_core()
+        # A core would not prefer the premises about the next state, which are there to replace the others.
+        needed = [
+            name
+            for name, lit in given.items()
+            if lit in core or self._task.primed or (optional and name not in optional)
+        ]
+        for dropped in bisect(optional, lambda: needed):
             fewer = [name for name in needed if name not in dropped]
-            if solver.is_satisfiable([fails, *(given[name] for name in fewer)]) is False:
+            answer = solver.is_satisfiable([fails, *(given[name] for name in fewer)])
+            if answer is False:
                 needed[:] = fewer
+            elif answer is None and not self._task.primed:
+                break
         return needed
 
     def _replay(self, column: ColumnTask, name: str, model: Assignment) -> ConfirmedStep | None:

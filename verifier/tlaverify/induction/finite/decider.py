@@ -31,7 +31,7 @@ INTERNAL_ERROR: Final = "internal error"
 _CELLS_PER_TASK: Final = 24
 _CELLS_PER_BRIEF_TASK: Final = 64
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
-_BRIEF_MEMORY: Final = 300
+_BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
 

@@ -25,7 +25,7 @@ _ACTION_FACTOR: Final = 1.5
 """A single action gets more than a row, because it cannot be split if it fails."""
 LONGER: Final = Effort("first", 4.75, ("typed-def",))
 """Just below what the first pass has in the whole portfolio, so that ``verify check`` succeeds, too."""
-_UNTYPED: Final = Effort("", 0.1, ("untyped",))
+UNTYPED: Final = Effort("", 0.1, ("untyped",))
 _HORIZONS: Final = Effort("", 0.95, HORIZONS)
 """These passes have small budgets, so they get nearly all."""
 MOST_PASSES: Final = Effort("", 0.3)
@@ -103,7 +103,7 @@ def toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
 def encode_choices_without_types(cell: OpenCell) -> Iterator[CellPlan]:
     terms = cell.builder.list_terms(cell.key, cell.plan)
     if not cell.is_large_row and any(find_choices((term,), cell.builder.problem.system) for term in terms):
-        yield replace(cell.plan, facts=(OPERATORS,), effort=replace(_UNTYPED, factor=MOST_PASSES.factor))
+        yield replace(cell.plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
 
 
 def instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
@@ -113,7 +113,7 @@ def instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
 
 def encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
     if not cell.is_cut_short and not cell.plan.quorums:
-        yield replace(cell.plan, effort=_UNTYPED)
+        yield replace(cell.plan, effort=UNTYPED)
 
 
 def bound_instances(cell: OpenCell) -> Iterator[CellPlan]:

@@ -61,6 +61,10 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("hard-cells", PremiseSearch.decide_hard_cells),
     # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
     Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
+    # A cell that holds for the constants is probably true, and a large table has slow scopes.
+    Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
+    # The user's theorems have the ideas that solvers lack.
+    Sweep("theorems", PremiseSearch.cite_theorems),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
     Sweep("first-scope", PremiseSearch.refine_in_first_scope),
     # A cell that is still open may need an empty set, or a third element or number.
@@ -71,8 +75,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped", Depth.BRIEF, attempts.encode_without_types),
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     Rung("horizons", Depth.BRIEF, attempts.bound_instances),
-    # The user's theorems have the ideas that solvers lack, and a finished row may imply an open one.
-    Sweep("theorems", PremiseSearch.cite_theorems),
+    # The first look has left out large numbers.
+    Sweep("all-numbers", PremiseSearch.refute_with_all_numbers),
     # Some counterexamples need three elements, or values that only a behaviour builds.
     Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
     # The library's theorems about sizes slow down the cells that do not need them.
@@ -87,6 +91,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("fewest-conjuncts", PremiseSearch.prove_from_fewest_conjuncts),
     # The rows that are finished by now may imply an open one.
     Sweep("all-conjuncts", PremiseSearch.prove_from_all_conjuncts, only_large=True),
+    # A theorem about the next state needs its rows there, and more are finished by now.
+    Sweep("theorems-again", PremiseSearch.cite_theorems),
     # A false cell would waste the whole budget of the next row.
     Sweep("all-scopes", PremiseSearch.refute_in_all_scopes),
     # A cell is unknown only if it fails with the budget of an ordinary step.

@@ -7,14 +7,16 @@ counterexamples (ADR 045).  ``ladder.py`` gives the order of these sweeps, and t
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import chain
 from typing import Final
 
 from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
-from tlaverify.induction.graph.attempts import LONGER, Depth
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.graph.attempts import LONGER, MOST_PASSES, UNTYPED, Depth
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.graph.facts.operators import find_uses
@@ -32,6 +34,11 @@ from tlaverify.models.states.problems import NotExplored
 
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
+_FEW_PREMISES: Final = 5
+"""A cell that needs more conjuncts takes seconds if its numbers are not cut."""
+_WASTE_PER_ROW: Final = 2.0
+_MAX_WASTE: Final = 10.0
+"""The nominal seconds for failures in one of the ladder's costly rows, and in all of them."""
 
 
 @dataclass
@@ -58,6 +65,7 @@ class PremiseSearch:
 
     def __post_init__(self) -> None:
         self._graph, self._search = self.builder.graph, self.fixed.search
+        self._wasted: float | None = None  # None while the attempts are cheap
         self._all = tuple(self._graph.rows)
         self._columns = range(self._graph.stuttering_column + 1)
         self._graph.plans.update({CellKey(name, i): CellPlan() for name in self._all for i in self._columns})
@@ -85,7 +93,7 @@ class PremiseSearch:
 
     def decide_hard_cells(self) -> None:
         self._plan(filter(self.fixed.is_unrefuted, self.fixed.decide_patiently(self.list_open())))
-        self.prove_open(Depth.GLANCE)
+        self._wasted = 0.0
 
     def skip_proofs(self) -> None:
         if self.options.fixed_constants:
@@ -132,27 +140,29 @@ class PremiseSearch:
         return bool(self._graph.families)
 
     def prove_open(self, depth: Depth) -> None:
-        """Cells of one row mostly fail for the same reason, so a costly failure ends the work on its row.
-
-        With the full budget it ends all work, if too many cells are open for the table to pass.
-        """
-        keys = self.list_open()
-        if depth < Depth.THOROUGH or self.options.only:
-            self._prove(depth, keys)
-            return
-        while keys:
-            batch = (
-                keys[:1] if depth is Depth.FULL else [*{key.conjunct: key for key in reversed(keys)}.values()]
-            )
+        for batch in self._ration():
             self._prove(depth, batch)
-            failed = {key.conjunct for key in batch if key not in self._graph.proved}
-            if failed and depth is Depth.FULL and len(self.list_open()) > MAX_OPEN_STEPS:
+
+    def _ration(self) -> Iterator[list[CellKey]]:
+        """Yield the open cells in batches, those with few premises first, until failures have cost too much.
+
+        If many true cells resist the solvers, they need a lemma, and the user should hear that soon.
+        """
+        keys = sorted(self.list_open(), key=lambda key: len(self._graph.plans[key].premises))
+        true = list(filter(self.fixed.is_unrefuted, keys))
+        if self._wasted is None or self.options.only or len(true) <= MAX_OPEN_STEPS:
+            yield keys
+            return
+        yield [key for key in keys if key not in true]
+        budget = self.prover.trials.prover.options.budget
+        limit = min(self._wasted + budget * _WASTE_PER_ROW, budget * _MAX_WASTE)
+        for key in true:
+            if self._wasted >= limit:
                 return
-            keys = [
-                key
-                for key in keys
-                if key not in batch and (depth is Depth.FULL or key.conjunct not in failed)
-            ]
+            began, plan = get_seconds_spent(), self._graph.plans[key]
+            yield [key]
+            if key in self.list_open() and self._graph.plans[key].premises == plan.premises:
+                self._wasted += get_seconds_spent() - began
 
     def prove_remembered(self) -> None:
         if self.options.fixed_constants:
@@ -164,6 +174,14 @@ class PremiseSearch:
         }
         self._try_plans(Depth.GLANCE, {k: p for k, p in plans.items() if k.conjunct == WHOLE})
         self._try_plans(Depth.GLANCE, {key: plans[key] for key in self.list_open() if key in plans})
+
+    def prove_from_cores(self) -> None:
+        for effort in (replace(UNTYPED, factor=MOST_PASSES.factor), LONGER):
+            for batch in self._ration():
+                plans = {key: self._graph.plans[key] for key in batch if self.fixed.is_unrefuted(key)}
+                self._try_plans(
+                    Depth.GLANCE, {key: replace(plan, effort=effort) for key, plan in plans.items()}
+                )
 
     def cite_stated_cells(self) -> None:
         self._try_in_turn(self.theorems.list_direct_plans, FIRST_PASSES)
@@ -191,17 +209,22 @@ class PremiseSearch:
         self._refine_premises(Scopes.SMALLEST)
 
     def refine_in_larger_scopes(self) -> None:
-        self.fixed.decide_for_all_numbers(self.list_open())
-        self.skip_after_counterexample()
         self._refine_premises(Scopes.LARGER)
         self.skip_after_counterexample()
         self.prove_open(Depth.BRIEF)
 
     def prove_from_fewest_conjuncts(self) -> None:
-        self._try_plans(Depth.BRIEF, {key: self._suggest_fewest(key) for key in self.list_open()})
+        for batch in self._ration():
+            self._try_plans(Depth.BRIEF, {key: self._suggest_fewest(key) for key in batch})
+
+    def refute_with_all_numbers(self) -> None:
+        plans = self._graph.plans
+        keys = (k for k in self.list_open() if self.options.only or len(plans[k].premises) <= _FEW_PREMISES)
+        self.fixed.decide_for_all_numbers(keys)
+        self.skip_after_counterexample()
 
     def refute_in_all_scopes(self) -> None:
-        for key in self.list_open():
+        for key in chain.from_iterable(self._ration()):
             self._refute(key, self._list_premises(key, self._all), Scopes.ALL)
         self.skip_after_counterexample()
 
@@ -268,19 +291,22 @@ class PremiseSearch:
         # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
         rows, definitions = self._graph.rows, self._graph.system.definitions
         counting = {name for name, row in rows.items() if eliminate_counting(row.formula, definitions)}
-        first = [key for key in self.list_open() if key.conjunct not in counting]
-        self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in first})
+        for batch in self._ration():
+            self._try_plans(
+                Depth.PATIENT, {k: self._suggest_all(k) for k in batch if k.conjunct not in counting}
+            )
         # Only finished rows imply others, so that no two rows rest on each other.
         unfinished = {key.conjunct for key in self._graph.list_open_cells()}
         if finished := tuple(name for name in self._all if name not in unfinished):
             keys = (CellKey(key.conjunct, NEXT) for key in self.list_open() if key.column != INIT)
             plan = CellPlan(primed=finished, implied=True, quorums=self._has_quorums)
             self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
-        self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in self.list_open()})
+        for batch in self._ration():
+            self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in batch})
 
     def _refine_premises(self, scopes: Scopes) -> None:
         plans = self._graph.plans
-        for key in self.list_open():
+        for key in chain.from_iterable(self._ration()):
             plans[key] = self._suggest(key, self._refute(key, plans[key].premises, scopes))
 
     def _refute(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> tuple[str, ...]:

@@ -81,7 +81,7 @@ class UserTheorems:
                 )
 
     def list_plans(self, key: CellKey) -> Iterator[CellPlan]:
-        """Plans that add theorems, or the other conjuncts in the next state, to the cell's own plan."""
+        """Plans that add theorems to the cell's own plan."""
         plan, finished = self._graph.plans[key], self._list_finished(key)
         words = self._list_words(self._builder.list_terms(key, plan))
         shared = {
@@ -123,7 +123,7 @@ class UserTheorems:
     ) -> Container[str]:
         """A minimal unsat core for fixed constants.  Conjuncts are dropped first, and theorems last."""
         fixed = self._fixed
-        if not fixed.is_unrefuted(key):
+        if not now or not fixed.is_unrefuted(key):
             return ()
         # A theorem with parameters would need an instance for each combination of them.
         stated, primed = (
