@@ -28,6 +28,7 @@ from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import word
+from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import ModuleRecord
@@ -103,6 +104,10 @@ def check(
     selector: str = "",
     *,
     only: str | None = None,
+    properties: Sequence[str] = (),
+    init: str = "",
+    next: str = "",
+    cinit: str = "",
     max_states: int | None = None,
     skip_models: Sequence[Path] = (),
     confirm: bool = False,
@@ -113,6 +118,9 @@ def check(
 
     selector     a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern.  No model is checked then.
     only         "proofs" or "models"; None for both.
+    properties   the only checks to make in a model; by default, those of its configuration.
+    init, next, cinit  the names of the initial predicate, the next-state relation, and a predicate that
+                 fixes the constants.  With these or ``properties``, a module needs no configuration.
     max_states   the number of states to explore in each model; None for all.
     skip_models  configurations, or folders with them, to leave out.
     confirm      whether another solver or encoding proves each obligation again, and the statements of proved
@@ -128,7 +136,9 @@ def check(
         raise UsageProblem("max_states must be at least 1")
     job = job or Job()
     options = replace(job.options, refuter=REFUTER, parts=True)
-    selection = select_module(module, selector, job, only=only, skip_models=skip_models)
+    names = (properties,) if isinstance(properties, str) else tuple(properties)
+    given = ModelRecord(properties=names, init=init, next=next, cinit=cinit)
+    selection = select_module(module, selector, job, only=only, skip_models=skip_models, given=given)
     request = CheckRequest(
         options,
         ModelTask(max_states, options.fail_fast),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
@@ -26,6 +26,7 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
+from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import ExplorationListener
@@ -52,7 +53,9 @@ class ExploredModel:
 
     @property
     def name(self) -> str:
-        return shown_path(str(self.file))
+        values = self.model.model.record.initialised if self.model else ()
+        text = ", ".join(f"{name} = {show_value(value)}" for name, value in values)
+        return shown_path(str(self.file)) + (f" ({text})" if text else "")
 
     @property
     def exit_code(self) -> Exit:
@@ -118,6 +121,14 @@ class ModelExplorer:
         name = _digest(Path.cwd(), model.record, self._task)
         texts = sorted(model.program.states.items())
         return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
+
+    def initialise(self, record: ModelRecord, roots: Sequence[Path]) -> list[ModelRecord]:
+        """A record for each choice of constants that ``--cinit`` allows.  Raises DiagnosticError."""
+        from tlaverify.induction.finite.constants import list_initialised
+
+        assert record.config is not None
+        model = ConfiguredModel(self._project.workspace(), record.config, roots, overrides=record).model
+        return [replace(record, initialised=values) for values in list_initialised(model)]
 
     def explore(
         self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener

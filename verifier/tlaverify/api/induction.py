@@ -74,6 +74,9 @@ def inductive(
     lemmas: Sequence[str] = (),
     *,
     specification: str = "",
+    init: str = "",
+    next: str = "",
+    cinit: str = "",
     assume: Sequence[str] = (),
     configuration: Path | None = None,
     overrides: ModelRecord = NO_OVERRIDES,
@@ -111,7 +114,7 @@ def inductive(
         assumed=tuple(assume),
         hints=(),
         configuration=configuration,
-        overrides=overrides,
+        overrides=overrides.overridden_by(ModelRecord(init=init, next=next, cinit=cinit)),
         lemmas=formulas,
     )
     caches, problems = (job.caches(job.options), ()) if cache is None else open_caches(cache, job.options)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import cache
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -15,7 +16,9 @@ from tlaverify.api.selection import CheckSelection
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.files import state_of
+from tlaverify.models.states.tlc.record import ModelRecord
 
 if TYPE_CHECKING:
     from tlaverify.api.exploring import ExploredModel, ModelExplorer
@@ -51,10 +54,24 @@ def check_models(
         reports.append(report)
         observer.on_model(report, explored)
 
-    for record in selection.models:
+    def initialise(record: ModelRecord) -> list[ModelRecord]:
+        from tlaverify.api.exploring import ExploredModel
+        from tlaverify.api.model_report import report_model
+
+        assert record.config is not None
+        try:
+            return make_explorer().initialise(
+                record, roots_beside(record.module or record.config, project, roots)
+            )
+        except DiagnosticError as error:
+            refused = ExploredModel(record.config, problems=tuple(error.diagnostics))
+            add(report_model(refused, request.task, request.width))
+            return []
+
+    for record in chain.from_iterable(initialise(r) if r.cinit else [r] for r in selection.models):
         assert record.config is not None
         own, entry = roots_beside(record.module or record.config, project, roots), None
-        if caches is not None and not (afresh or interrupted):
+        if caches is not None and not (afresh or interrupted or record.cinit):
             entry = CachedModel(caches.outcomes, record, (request.task, [*own], request.width, theorems))
             if (report := entry.find()) is not None:
                 add(report)

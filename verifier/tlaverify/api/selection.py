@@ -86,7 +86,13 @@ def select_paths(
 
 
 def select_module(
-    module: Module, selector: str, job: Job, *, only: str | None = None, skip_models: Sequence[Path] = ()
+    module: Module,
+    selector: str,
+    job: Job,
+    *,
+    only: str | None = None,
+    skip_models: Sequence[Path] = (),
+    given: ModelRecord = NO_OVERRIDES,
 ) -> CheckSelection:
     """Select a module with its models, or some of its proofs.  Its file need not exist."""
     if only not in (None, "proofs", "models"):
@@ -96,6 +102,10 @@ def select_module(
     path, workspace = job.workspace(module)
     texts, folders = [str(path)], Folders(roots=tuple(job.roots))
     found = {} if selector or only == "proofs" else configurations(texts, folders, skip_models)
+    if given != NO_OVERRIDES and not found:
+        if selector or only == "proofs" or configurations(texts, folders, ()):
+            raise UsageProblem("the arguments are about a TLC model, but none is selected")
+        found = {path: path}
     unsaved = None if path.exists() else path  # the search for a model's module sees only files
     if only == "models":
         project = Project((), partial=True, workspace=lambda: workspace)
@@ -106,7 +116,7 @@ def select_module(
         folders,
         only=only,
         proofs=None if only == "models" else texts,
-        models=[ModelRecord(config, module=unsaved) for config in found.values()],
+        models=[replace(given, config=config, module=unsaved) for config in found.values()],
         project=project,
     )
 

@@ -14,7 +14,7 @@ from tlaverify.frontends.cli.reply import reply
 
 @dataclass(frozen=True, slots=True)
 class EvalFlags(ModelFlags, Flags):
-    UNLISTED = ("keywords", "no_deadlock", "expect_violation")
+    UNLISTED = ("init", "next", "cinit", "keywords", "no_deadlock", "expect_violation")
 
 
 def verify_eval(words: Sequence[str], flags: EvalFlags) -> int:

@@ -149,6 +149,15 @@ class ModelFlags:
         list[str] | None,
         typer.Option("--set", metavar="NAME=VALUE", help="Give a constant this value; may be repeated."),
     ] = None
+    init: Annotated[
+        str | None, typer.Option("--init", metavar="NAME", help="The initial predicate, like INIT.")
+    ] = None
+    next: Annotated[
+        str | None, typer.Option("--next", metavar="NAME", help="The next-state relation, like NEXT.")
+    ] = None
+    cinit: Annotated[
+        str | None, typer.Option("--cinit", metavar="NAME", help="A predicate that fixes the constants.")
+    ] = None
     no_deadlock: Annotated[
         bool, typer.Option("--no-deadlock", help="Do not check for deadlock, like TLC's -deadlock.")
     ] = False
@@ -176,6 +185,8 @@ class ModelFlags:
             raise UsageProblem(f"--data {missing}: there is no such folder")
         if self.expect_violation == "":
             raise UsageProblem("--expect-violation takes the name of a check")
+        if "" in (self.init, self.next, self.cinit):
+            raise UsageProblem("--init, --next and --cinit take the name of a definition")
         return ModelRecord(
             self.config,
             deadlock=False if self.no_deadlock else None,
@@ -183,6 +194,9 @@ class ModelFlags:
             environment=tuple((name, value) for name, _, value in variables),
             data=tuple(folder.resolve() for folder in self.data or ()),
             expect_violation=self.expect_violation or "",
+            init=self.init or "",
+            next=self.next or "",
+            cinit=self.cinit or "",
         )
 
 
@@ -231,6 +245,7 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
             "--property",
             "-p",
             "--invariant",
+            "--inv",
             metavar="NAME",
             help="Check only this in a model; may be repeated.",
         ),

@@ -24,6 +24,7 @@ class InductiveFlags(ModelFlags, ProofFlags):
             "--invariant",
             "--property",
             "-p",
+            "--inv",
             metavar="NAME",
             help="A state predicate; may be repeated (default: the configuration's invariants).",
         ),

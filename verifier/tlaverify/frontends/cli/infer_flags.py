@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 class InferFlags(ModelFlags, ProofFlags):
     """The flags of ``verify infer``."""
 
-    UNLISTED = ("keywords", "fail_fast")
+    UNLISTED = ("cinit", "keywords", "fail_fast")
 
     property: Annotated[
         list[str] | None,

@@ -112,18 +112,18 @@ def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
     return Path(text), max(around, key=lambda folder: len(folder.path.parts))
 
 
-def _check(module: Module, job: api.Job, folder: ServedFolder, selector: str, only: str | None) -> Document:
+def _check(module: Module, job: api.Job, folder: ServedFolder, selector: str, **given: Any) -> Document:
     """Proved steps are only counted, because a large proof would fill the assistant's context."""
     from tlaverify.api.documents.check import check_document
 
     result = api.check(
         module,
         selector,
-        only=only,
         max_states=folder.max_states,
         skip_models=folder.skip_models,
         advise=True,
         job=job,
+        **given,
     )
     return check_document(result, with_proved=False)
 

@@ -43,6 +43,7 @@ Selector = Annotated[str, Field(description="A theorem (Safety), a step (Safety!
 Limit = Annotated[float, Field(gt=0, le=86_400, description="Time limit in seconds; results may be partial.")]
 Assumed = Annotated[Sequence[str], Field(description="Formulas about the constants that may be assumed.")]
 Named = Annotated[str, Field(description="The name of a definition; detected by default.")]
+Initialiser = Annotated[str, Field(description="The name of a predicate that fixes the constants.")]
 Verbose = Annotated[bool, Field(description="Whether to include the text of proofs, and the proved cells.")]
 Configuration = Annotated[str | None, Field(description="A .cfg file; detected by default.")]
 
@@ -59,6 +60,10 @@ class _Tools:
         path: ModulePath,
         selector: Selector = "",
         only: Annotated[Literal["proofs", "models"] | None, Field(description="By default, both.")] = None,
+        properties: Annotated[Sequence[str], Field(description="Names; by default, all in the .cfg.")] = (),
+        init: Named = "",
+        next: Named = "",
+        cinit: Initialiser = "",
         text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
@@ -67,7 +72,17 @@ class _Tools:
         open_steps has each unproved step as a formula, with a counterexample if there is one.
         """
         return await self._call(
-            "check", context, time_limit, path=path, text=text, selector=selector, only=only
+            "check",
+            context,
+            time_limit,
+            path=path,
+            text=text,
+            selector=selector,
+            only=only,
+            properties=properties,
+            init=init,
+            next=next,
+            cinit=cinit,
         )
 
     async def show_obligation(
@@ -133,6 +148,9 @@ class _Tools:
         lemmas: Annotated[Sequence[str], Field(description="More conjuncts: F, or Name == F.")] = (),
         assume: Assumed = (),
         specification: Named = "",
+        init: Named = "",
+        next: Named = "",
+        cinit: Initialiser = "",
         configuration: Configuration = None,
         text: Text = None,
         verbose: Verbose = False,
@@ -153,6 +171,9 @@ class _Tools:
             lemmas=lemmas,
             assume=assume,
             specification=specification,
+            init=init,
+            next=next,
+            cinit=cinit,
             configuration=configuration,
             verbose=verbose,
         )

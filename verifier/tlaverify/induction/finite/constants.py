@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from textwrap import shorten
 from typing import Final
 
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
@@ -21,8 +22,10 @@ from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.obligations.context import ContextFact
 
 _MAX_VALUATIONS: Final = 16
 """If the assumptions allow no more values than this, all of them are checked."""
@@ -96,6 +99,28 @@ def choose_constants(
         return FixedConstants(small_instances(system, _SMALL_SIZE, explores=False)[:1])
     except NotExplored as error:
         return FixedConstants(failure=error.reason)
+
+
+def list_initialised(model: TlcModel) -> list[tuple[tuple[str, Value], ...]]:
+    """All values that ``--cinit`` allows for the constants that the model leaves open.
+
+    Raises DiagnosticError.
+    """
+    system, name, given = model.system(), model.record.cinit, model.configuration
+    formula, known = read_initialiser(model.module, name), dict(model.examples(system).examples)
+    fact = ContextFact(module_assumption(formula, name, system.place), usable=True)
+    allowed = _list_allowed(replace(system, assumptions=(*system.assumptions, fact)), known)
+    open_ = [constant for constant in system.constants if constant not in known]
+    if model.possibly_replaced_in([formula, *system.assumed]) or any(c.name in given.lines for c in open_):
+        message = f"--cinit {name} cannot be combined with the replacements in {model.name}"
+        raise error_at("configuration", message, model.place)
+    if not allowed or any(
+        truth(formula, interpret_instance(i, system.definitions)) is not True for i in allowed
+    ):
+        message = f"--cinit {name} does not list between 1 and {_MAX_VALUATIONS} choices of the constants"
+        hint = "it must agree with the configuration and the ASSUMEs; --set NAME=VALUE narrows it"
+        raise error_at("configuration", message, model.place, hints=(hint,))
+    return [tuple((c.name, instance.constants[c]) for c in open_) for instance in allowed]
 
 
 def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> FixedConstants:

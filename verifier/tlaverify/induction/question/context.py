@@ -174,7 +174,7 @@ class QuestionContext:
                 self.workspace,
                 self._file,
                 roots=tuple(r for r in self.trials.roots if r != self._file.parent),
-                assumed=question.assumed,
+                assumed=(*question.assumed, *self.subject.initialiser),
                 hints=question.hints,
                 hint_flag=question.hint_flag,
                 using=key,

@@ -48,7 +48,8 @@ def open_exploration(
     model, system = subject.model, subject.system
     if model is None:
         return OpenedModel(None)
-    wider, added = open_module(workspace, Path(system.module.path), tuple(roots), question.assumed, ())
+    given = (*question.assumed, *subject.initialiser)
+    wider, added = open_module(workspace, Path(system.module.path), tuple(roots), given, ())
     facts = (fact.hypothesis for fact in in_module(system, wider).assumptions)
     assumed = [rename(h, "", h.place) for h in facts if h.name in added.assumed]
     exploration = Exploration(model, system, subject.checks, listener, assumed, resources=resources)

@@ -21,6 +21,8 @@ from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Kind, Level, Term, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo, Program
 from tlaverify.language.semantics.readings import FREE_CHOICE
@@ -31,6 +33,7 @@ from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
 from tlaverify.models.states.tlc.find import configurations_of
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import components, unfold_head
@@ -78,6 +81,7 @@ class Subject:
     warnings  the warnings about the text of all these modules.
     theorem   the id of the open theorem that gives the check, if nothing else names a property.
     step_start  the model's INIT, if it restates the invariant and ``system`` has the module's Init instead.
+    initialiser  the text of the formula that ``--cinit`` assumes, if any.
     """
 
     program: Program
@@ -88,6 +92,7 @@ class Subject:
     warnings: tuple[Diagnostic, ...] = ()
     theorem: str = ""
     step_start: Term | None = None
+    initialiser: tuple[str, ...] = ()
 
     @property
     def has_steps_of_model(self) -> bool:
@@ -129,6 +134,10 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         raise DiagnosticError(snapshot.diagnostics)
     own = snapshot.program
     require_current_translations(own)
+    if name := question.overrides.cinit:  # it is an assumption, and does not describe a model
+        text = show(read_initialiser(own.main, name), ONE_LINE, names=NamesAt(own.main.scope))
+        plain = replace(question, overrides=replace(question.overrides, cinit=""))
+        return replace(open_subject(plain, workspace, roots), initialiser=(text,))
     try:
         model = _inherit_model(question, own, workspace, roots) or find_model(
             workspace, question.file, roots, question.configuration, question.overrides
@@ -203,6 +212,8 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
                 (f"name a state predicate with {question.property_flag}: {names}",),
             )
     system = _choose_system(question, own.main, model, [s for _, s in named if s is not None])
+    if named and model is not None and _only_names_steps(question):
+        model = None if model.record.config == question.file else model
     checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
     if model is not None:
         others = [
@@ -233,6 +244,12 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
     return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
 
 
+def _only_names_steps(question: Question) -> bool:
+    """Whether nothing but ``--init`` and ``--next`` describes a model."""
+    rest = replace(question.overrides, init="", next="")
+    return rest == NO_OVERRIDES and not any(configurations_of(question.file))
+
+
 def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
     """The check of ``P == []Q`` as a temporal property, if the model replaces a temporal part of P."""
     entry = module.scope.lookup(check.name) or (model and model.module.scope.lookup(check.name))
@@ -247,10 +264,15 @@ def _choose_system(
 ) -> TransitionSystem:
     """The specification that the question is about.
 
-    It is the first of: the one that ``--spec`` names, that of the named theorems, that of the configuration,
+    It is the first of: the one that the flags name, that of the named theorems, that of the configuration,
     and the module's own.  But a property that the user names is about the module's ``Spec`` if a
     configuration that the user did not name has other behaviours, by INIT and NEXT or in another module.
     """
+    if model is not None and (model.record.init or model.record.next):
+        if question.specification or claimed:
+            message = "--init and --next conflict with the specification that --spec or a theorem names"
+            raise _make_refusal(module, message, (f"name a definition with {question.property_flag}",))
+        return model.system()
     if name := question.specification:
         home = module if model is None or _has(module, name) else model.module
         if not _has(home, name):

@@ -20,13 +20,11 @@ from tlaverify.induction.table.lemmas import is_keyword, require_new_names, spli
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
-from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Level, Term, conjunction, is_builtin_of, ref
+from tlaverify.kernel.term import Level, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import all_conjuncts
 
 
 def read_candidate(
@@ -102,17 +100,3 @@ def _require_predicates(question: Question, system: TransitionSystem, lemmas: Se
             hint = "a lemma has no primes and no temporal operators"
             message = f"--lemma {text}: this is not a state predicate"
             raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
-
-
-def list_initialisers(system: TransitionSystem) -> tuple[str, ...]:
-    """The predicates such as ``ConstInit == N = 3``, unless one of them is assumed."""
-    constants = {ref(constant) for constant in system.constants if not constant.arity}
-    found = []
-    for symbol, definition in system.own.items():
-        if symbol.arity or symbol.level is not Level.CONSTANT or "init" not in symbol.name.lower():
-            continue
-        parts = all_conjuncts(definition.body, system.own)
-        if any(is_builtin_of(part, ("=", "\\in")) and part.args[0] in constants for part in parts):
-            found.append(symbol)
-    assumed = symbols_in(conjunction(system.assumed), system.own)
-    return () if assumed.keys() & found else tuple(symbol.name for symbol in found)

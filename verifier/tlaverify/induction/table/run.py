@@ -38,7 +38,7 @@ from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
-from tlaverify.induction.table.reading import list_initialisers, list_left_out, read_candidate
+from tlaverify.induction.table.reading import list_left_out, read_candidate
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import list_generated, starts_from_candidate
 from tlaverify.induction.table.table import (
@@ -59,6 +59,7 @@ from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
+from tlaverify.models.systems.initialisers import list_initialisers
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -298,7 +299,7 @@ class _Run:
             is_answered=is_answered,
             draft=self._write_proof() if options.wants_proof else None,
             mended=self._view.list_mended(),
-            initialisers=list_initialisers(self._system),
+            initialisers=() if subject.initialiser else list_initialisers(self._system),
             unsaid=tuple(map(self._show, unsaid)),
             proof=self._proof if is_answered and not in_model.violated else None,
             objection=self._objection,

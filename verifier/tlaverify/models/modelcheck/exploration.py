@@ -146,7 +146,9 @@ class Exploration:
             configured = self.model.finite(self._system)
         except DiagnosticError as error:
             self.refusal = tuple(error.diagnostics)
-            self._problems[MODEL] = self._give_up(error.diagnostics[0].message)
+            self._problems[MODEL] = replace(
+                self._give_up(self.refusal[0].message), hints=self.refusal[0].hints
+            )
             return
         if self._simulation is not None:
             configured = replace(configured, symmetry=None, view=None)

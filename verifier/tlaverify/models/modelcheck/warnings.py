@@ -17,6 +17,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.readings import is_guess, is_project_copy, name_in_tlc, original_name
 from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
@@ -69,6 +70,7 @@ def question_warnings(
             message = f"{check.name} is a state predicate, so this property is about initial states only"
             hint = f"to check it in all states, make it an INVARIANT, or write []{check.name}"
             yield Diagnostic("weak-check", message, severity="warning", hints=(hint,))
+    yield from _unused_overrides(model, model.module if model else system.module)
     if model is not None:
         yield from replaced_in_instances(model)
         yield from _unchecked_termination(model)
@@ -161,6 +163,16 @@ def changed_overrides(model: TlcModel, used: Iterable[Symbol]) -> Iterator[Symbo
         original, copy = load_module(module).main, model.program.modules[module]
         names = (ours.symbol.name for ours, _, _ in differences([(original, copy)]))
         yield from (symbols[name] for name in names if name in symbols)
+
+
+def _unused_overrides(model: TlcModel | None, module: ModuleInfo) -> Iterator[Diagnostic]:
+    """Apalache replaces Op by OVERRIDE_Op without being asked."""
+    for override in (name for name in module.exports if name.startswith("OVERRIDE_")):
+        name = override.removeprefix("OVERRIDE_")
+        if module.scope.lookup(name) and not (model and model.configuration.replaced.get(name) == override):
+            message = f"Apalache would replace {name} by {override}, but this run does not"
+            hint = f"--set '{name}<-{override}' replaces it in the model"
+            yield Diagnostic("other-question", message, severity="warning", hints=(hint,))
 
 
 def stub_problem(

@@ -282,6 +282,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         ("spec", question.specification),
         ("config", configuration),
         *(("assume", formula) for formula in question.assumed),
+        *(("assume", formula) for formula in subject.initialiser if infer),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
     return shlex.join(
@@ -290,7 +291,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
             "infer" if infer else "inductive",
             str(question.file),
             *words,
-            *question.overrides.flags(),
+            *(replace(question.overrides, cinit="") if infer else question.overrides).flags(),
             *(["--fixed-constants"] if table.only_model and not infer else []),
             *more,
         ]

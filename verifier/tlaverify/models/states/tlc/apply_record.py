@@ -8,6 +8,7 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.name_errors import ambiguous_name
+from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.problems import did_you_mean
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.language.semantics.scope import Ambiguous, Defined
@@ -15,6 +16,7 @@ from tlaverify.language.syntax.pluscal.locate import algorithm_of
 from tlaverify.models.states.tlc.configuration import KEYWORDS, Configuration, read_constant
 from tlaverify.models.states.tlc.record import ASSERTIONS_NAME, DEADLOCK_NAME, ModelRecord
 from tlaverify.models.states.tlc.set_constant import set_constant
+from tlaverify.models.systems.read import read_system
 
 _CHECKS: Final = ("invariants", "properties", "possible", "postconditions")
 _BEHAVIOURS: Final = ("specification", "init", "next")
@@ -31,6 +33,8 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         configuration = set_constant(configuration, new, module)
     configuration = _with_termination(configuration, record, module)
     sections = dict(configuration.others)
+    if record.init or record.next:
+        sections |= _select_behaviours(configuration, record, module)
     if record.selected:
         sections |= _select_checks(configuration, record.selected, module)
         if record.deadlock is False and sections["check_deadlock"] == ("TRUE",):
@@ -51,6 +55,7 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
     environment = dict(record.environment)
     return replace(
         configuration,
+        values={**configuration.values, **dict(record.initialised)},
         others=sections,
         listed=(*configuration.named("invariants"), *configuration.named("properties")),
         environment=environment,
@@ -68,6 +73,25 @@ def _with_termination(configuration: Configuration, record: ModelRecord, module:
         return configuration  # ``question_warnings`` says that it is not checked
     properties = tuple(dict.fromkeys((*configuration.named("properties"), "Termination")))
     return replace(configuration, others={**configuration.others, "properties": properties})
+
+
+def _select_behaviours(
+    configuration: Configuration, record: ModelRecord, module: ModuleInfo
+) -> dict[str, tuple[str, ...]]:
+    """The name that the record lacks comes from the configuration, or else is Init or Next."""
+    sections: dict[str, tuple[str, ...]] = {"specification": ()}
+    for section, given, level in (("init", record.init, Level.STATE), ("next", record.next, Level.ACTION)):
+        name = given or next(iter(configuration.named(section)), section.capitalize())
+        if not given and (specified := configuration.named("specification")):
+            name = show(getattr(read_system(module, specified[0]), section))
+        _require_name(name, module, f"cannot use {name} for --{section}")
+        entry = module.scope.lookup(name)
+        if not isinstance(entry, Defined) or entry.definition.params or entry.info.level > level:
+            wanted = "a state predicate" if level is Level.STATE else "an action"
+            message = f"--{section} takes {wanted} without parameters, and {name} is none"
+            raise DiagnosticError([Diagnostic("usage", message)])
+        sections[section] = (name,)
+    return sections
 
 
 def _select_checks(

@@ -28,6 +28,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.files import DataFiles
 from tlaverify.models.states.overrides.table import override_of
 from tlaverify.models.states.tlc.configuration import Configuration
+from tlaverify.models.systems.initialisers import list_initialisers
 from tlaverify.models.systems.read import read_system, system_of
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -98,7 +99,9 @@ def instance_of(
     if missing:
         unknown = (n for n in configuration.values if module.scope.lookup(n) is None)
         typo = next((n for n in unknown if did_you_mean(n, missing[:1])), "")
-        raise reader.refuse(f"the constant {missing[0]} has no value", typo, did_you_mean(typo, missing[:1]))
+        hints = did_you_mean(typo, missing[:1])
+        hints += tuple(f"--cinit {name} would give it one" for name in list_initialisers(system)[:1])
+        raise reader.refuse(f"the constant {missing[0]} has no value", typo, hints)
     instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
     deadlock = boolean(configuration.named("check_deadlock") != ("FALSE",))
     instance.run.config = {"mode": "bfs", "deadlock": deadlock, "worker": 1}

@@ -7,7 +7,10 @@ import os
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from tlaverify.models.evaluate.values import Value
 
 DEADLOCK_NAME: Final = "deadlock"
 ASSERTIONS_NAME: Final = "assertions"
@@ -28,6 +31,9 @@ class ModelRecord:
     data         more folders from which the specification may read files.
     writable     the folders in which it may also change files that it has not created.
     expect_violation  the check that must fail; empty if the model must pass.
+    init, next   the names that override the configuration's INIT and NEXT, or its SPECIFICATION.
+    cinit        the name of a predicate that the constants satisfy.
+    initialised  one of the choices of constants that ``cinit`` allows.
     """
 
     config: Path | None = None
@@ -40,6 +46,10 @@ class ModelRecord:
     data: tuple[Path, ...] = ()
     expect_violation: str = ""
     writable: tuple[Path, ...] = ()
+    init: str = ""
+    next: str = ""
+    cinit: str = ""
+    initialised: tuple[tuple[str, Value], ...] = ()
 
     @property
     def selected(self) -> tuple[str, ...]:
@@ -61,10 +71,17 @@ class ModelRecord:
             data=tuple(dict.fromkeys((*other.data, *self.data))),
             writable=tuple(dict.fromkeys((*other.writable, *self.writable))),
             expect_violation=selecting.expect_violation,
+            init=other.init or self.init,
+            next=other.next or self.next,
+            cinit=other.cinit or self.cinit,
+            initialised=other.initialised or self.initialised,
         )
 
     def flags(self) -> Iterator[str]:
         """The words of a command line that give the same behaviours."""
+        for flag, name in (("--init", self.init), ("--next", self.next), ("--cinit", self.cinit)):
+            if name:
+                yield from (flag, name)
         if self.deadlock is False:
             yield "--no-deadlock"
         for entry in self.constants:
