@@ -73,6 +73,8 @@ class CheckResult:
     @property
     def proved(self) -> bool:
         """Whether something was selected, every proof is complete, and every model passes."""
+        if any(row.status in ("sampled", "bounded") for report in self.models for row in report.table.rows):
+            return False
         return self.exit_code is Exit.PROVED and all(d.severity != "error" for d in self.run.diagnostics)
 
     @property
@@ -108,6 +110,7 @@ def check(
     init: str = "",
     next: str = "",
     cinit: str = "",
+    symbolic_depth: int | None = None,
     max_states: int | None = None,
     skip_models: Sequence[Path] = (),
     confirm: bool = False,
@@ -121,6 +124,7 @@ def check(
     properties   the only checks to make in a model; by default, those of its configuration.
     init, next, cinit  the names of the initial predicate, the next-state relation, and a predicate that
                  fixes the constants.  With these or ``properties``, a module needs no configuration.
+    symbolic_depth  search so many steps with a solver, as ``--symbolic --depth`` does.  No proof is checked.
     max_states   the number of states to explore in each model; None for all.
     skip_models  configurations, or folders with them, to leave out.
     confirm      whether another solver or encoding proves each obligation again, and the statements of proved
@@ -130,6 +134,10 @@ def check(
     Configurations are always read from their files.  Raises UsageProblem if the options are invalid, and
     DiagnosticError if the project's settings are.
     """
+    if symbolic_depth is not None:
+        if symbolic_depth < 0 or only == "proofs":
+            raise UsageProblem("symbolic_depth is a number of steps, and applies only to models")
+        only = "models"
     if confirm and only == "models":
         raise UsageProblem("confirm applies to proofs, and only models are checked")
     if max_states is not None and max_states < 1:
@@ -141,7 +149,7 @@ def check(
     selection = select_module(module, selector, job, only=only, skip_models=skip_models, given=given)
     request = CheckRequest(
         options,
-        ModelTask(max_states, options.fail_fast),
+        ModelTask(max_states, options.fail_fast, symbolic_depth=symbolic_depth),
         confirm=confirm,
         advise=advise,
         reuse_models=not (job.texts or isinstance(module, ModuleText)),
@@ -172,7 +180,7 @@ def check_selection(
         from tlaverify.api.model_checking import check_models
 
         reports, interrupted = check_models(
-            selection, result.project, result.run, request, observer=observer, caches=caches
+            selection, result.project, result.run, request, observer=observer, caches=caches, token=token
         )
         result = replace(result, run=replace(result.run, interrupted=interrupted), models=tuple(reports))
     if caches is not None:

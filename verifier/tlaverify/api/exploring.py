@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from hashlib import sha256
 from pathlib import Path
 
@@ -34,6 +34,7 @@ from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 
 
@@ -103,12 +104,22 @@ class ModelExplorer:
     """
 
     def __init__(
-        self, project: Project, run: Run, request: CheckRequest, tell: Callable[[Sequence[Diagnostic]], None]
+        self,
+        project: Project,
+        run: Run,
+        request: CheckRequest,
+        tell: Callable[[Sequence[Diagnostic]], None],
+        token: Cancellation | None = None,
     ) -> None:
         self._project, self._run, self._tell = project, run, tell
         self._task, self._checkpoints = request.task, request.checkpoints
         options = request.options
         self._resources = resources_of(options.jobs, options.memory, options.cluster)
+        self._symbolic = None
+        if (depth := request.task.symbolic_depth) is not None:
+            from tlaverify.induction.symbolic import SymbolicExploration
+
+            self._symbolic = partial(SymbolicExploration, depth=depth, options=options, token=token)
 
     @cached_property
     def _theorems(self) -> list[SpecTheorem]:
@@ -152,6 +163,7 @@ class ModelExplorer:
                 overrides=record,
                 simulation=task.simulation,
                 reach=task.reach,
+                explorer=self._symbolic,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
                 self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))

@@ -19,6 +19,7 @@ from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.files import state_of
 from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.solvers.schedule.cancel import Cancellation
 
 if TYPE_CHECKING:
     from tlaverify.api.exploring import ExploredModel, ModelExplorer
@@ -32,6 +33,7 @@ def check_models(
     *,
     observer: CheckObserver,
     caches: Caches | None,
+    token: Cancellation | None = None,
 ) -> tuple[list[ModelReport], bool]:
     """A report for each model, and whether the work was interrupted.  Proved theorems may cover checks."""
     places = [*map(Path, selection.texts)] or selection.folders.paths or [Path()]
@@ -45,7 +47,7 @@ def check_models(
     def make_explorer() -> ModelExplorer:
         from tlaverify.api.exploring import ModelExplorer
 
-        return ModelExplorer(project, run, request, observer.warn)
+        return ModelExplorer(project, run, request, observer.warn, token)
 
     def add(report: ModelReport, explored: ExploredModel | None = None) -> None:
         # Several models, and the proofs, may have the same module.

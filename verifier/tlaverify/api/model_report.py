@@ -45,6 +45,8 @@ def _model_lines(result: ExploredModel, table: CheckTable, task: ModelTask, widt
         flags += (
             f"--simulate --runs {simulation.runs} --depth {simulation.depth} --seed {simulation.seed}".split()
         )
+    if task.symbolic_depth is not None:
+        flags += ("--symbolic", "--depth", str(task.symbolic_depth))
     yield f"{table.title} {shlex.join(flags)}".rstrip() + (" (interrupted)" if result.interrupted else "")
     rows, findings = [(row.name, row.summary) for row in table.rows], [o.finding for o in result.outcomes]
     yield from model_rows(rows, findings, result.model.model.module, width)

@@ -19,12 +19,14 @@ class ModelTask:
     fail_fast   whether to stop soon after the first violation.
     simulation  random behaviours to check instead of all states.
     reach       predicates, as text, that replace the model's checks.  Each needs a behaviour that reaches it.
+    symbolic_depth  the number of steps that a solver searches instead; None to list states.
     """
 
     max_states: int | None
     fail_fast: bool = False
     simulation: Simulation | None = None
     reach: tuple[str, ...] = ()
+    symbolic_depth: int | None = None
 
 
 def roots_beside(file: Path, project: Project, roots: Sequence[Path]) -> Sequence[Path]:

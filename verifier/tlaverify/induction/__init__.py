@@ -9,4 +9,5 @@ Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports onl
     graph     the conjuncts and cells of a model, their prover and their writer
     question  what the user asks about, and the check that a proof answers it
     table     ``verify inductive``: the ladder, and a table of conjuncts and actions (ADR 045)
+    symbolic  ``verify check --symbolic``: bounded model checking (ADR 099)
 """

@@ -60,7 +60,7 @@ CODES: dict[str, str] = {
     "denied": "a theorem depends on something that --deny forbids",
     "unread-module": "a theorem or module after the end of a file's first module is not read",
     "two-readings": "text that TLA+ tools disagree about",
-    "free-choice": "a specification uses Gen or Guess, whose choices only Apalache explores",
+    "free-choice": "a specification uses Gen or Guess where their choices are not explored",
     "output": "what a model has printed or written",
     "weak-check": "a specification or a check says less than it seems to",
     "clash": "a name has two different meanings",

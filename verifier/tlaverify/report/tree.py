@@ -170,11 +170,17 @@ def rests_on(trusted: Iterable[str], open_facts: Iterable[OpenFact]) -> tuple[st
 def models_line(tables: Sequence[CheckTable]) -> str:
     """The result of the TLC models in one line."""
     counts = Counter(
-        row.status if (row.effect, row.status) == ("holds", "sampled") else row.effect
+        row.status if row.effect == "holds" and row.status in ("sampled", "bounded") else row.effect
         for table in tables
         for row in table.rows
     )
-    words = {"holds": "passed", "sampled": "only sampled", "violated": "violated", "open": "unfinished"}
+    words = {
+        "holds": "passed",
+        "sampled": "only sampled",
+        "bounded": "only to a depth",
+        "violated": "violated",
+        "open": "unfinished",
+    }
     parts = [f"{counts[effect]} {word}" for effect, word in words.items() if counts[effect]]
     line = f"{plural(len(tables), 'model')}, {plural(counts.total(), 'check')}"
     line += f": {', '.join(parts)}" if parts else ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Final
 
@@ -43,6 +43,7 @@ from tlaverify.models.modelcheck.warnings import question_warnings
 from tlaverify.models.states.tlc.find import is_guessed, module_for
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.read import implication, read_claim, read_system
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_CACHED: Final = 512
@@ -114,15 +115,15 @@ class CheckOutcome:
         """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``.
 
         A check that must fail is ``violated as expected``.  If it holds, the expectation is ``violated``.
-        Only a simulation gives ``sampled``, and the gate never simulates.
+        Only a simulation gives ``sampled``, and only a symbolic search ``bounded``.  The gate runs neither.
         """
         decision = self.decision
         if self.must_fail and decision.passed:
             return "violated"
         if self.must_fail and decision.status is Status.VIOLATED and not decision.contradictory:
             return "violated as expected"
-        if decision.status is Status.SAMPLED and not self.must_fail:
-            return "sampled"
+        if decision.status in (Status.SAMPLED, Status.BOUNDED) and not self.must_fail:
+            return decision.status.value
         if decision.passed:
             return "proved" if decision.covered else "tested"
         return "violated" if decision.status is Status.VIOLATED else "unfinished"
@@ -134,7 +135,8 @@ class ConfiguredModel:
     checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
     guessed  the module's file, if that is a guess; else None.
 
-    For ``simulation`` and ``reach`` see ``api.model_task.ModelTask``.
+    For ``simulation`` and ``reach`` see ``api.model_task.ModelTask``.  ``explorer`` begins another kind
+    of exploration.
     """
 
     def __init__(
@@ -147,6 +149,7 @@ class ConfiguredModel:
         overrides: ModelRecord = NO_OVERRIDES,
         simulation: Simulation | None = None,
         reach: Sequence[str] = (),
+        explorer: Callable[[TlcModel, TransitionSystem, Sequence[Check]], Exploration] | None = None,
     ) -> None:
         module = overrides.module or module_for(file)
         self.guessed: Final = module if overrides.module is None and is_guessed(file) else None
@@ -157,7 +160,8 @@ class ConfiguredModel:
             # A target need not respect the reductions, which could then hide its witness.
             sections = {**model.configuration.others, "symmetry": (), "view": ()}
             model = replace(model, configuration=replace(model.configuration, others=sections))
-        self._resources, self._simulation, self._only_reaches = resources, simulation, bool(reach)
+        self._explorer = explorer or partial(Exploration, resources=resources, simulation=simulation)
+        self._only_reaches = bool(reach)
         self.file: Final = file
         self.model: Final[TlcModel] = model
         self.system: Final = model.system()
@@ -176,9 +180,7 @@ class ConfiguredModel:
 
     @cached_property
     def exploration(self) -> Exploration:
-        return Exploration(
-            self.model, self.system, self.checks, resources=self._resources, simulation=self._simulation
-        )
+        return self._explorer(self.model, self.system, self.checks)
 
     def resume(self, file: CheckpointFile, listener: ExplorationListener) -> tuple[Diagnostic, ...]:
         """Use and keep checkpoints in the file.  Returns what to say about the one that was there."""

@@ -96,6 +96,8 @@ def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
 def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:
     """The exit code for the errors that have kept a question about a model from being answered."""
     codes = {d.code for d in diagnostics if d.severity == "error"}
+    if "internal" in codes:
+        return Exit.INTERNAL
     if "usage" in codes:
         return Exit.USAGE
     if "free-choice" in codes:

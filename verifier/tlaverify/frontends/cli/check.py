@@ -33,6 +33,6 @@ def _check(selectors: Sequence[str], flags: RunFlags) -> int:
     if flags.only == "models" and flags.keywords is not None:
         raise UsageProblem("-k selects proof steps, so it cannot be combined with --only models")
     flags.require_one_task()
-    only = "models" if flags.simulate or flags.reach else flags.only
+    only = "models" if flags.simulate or flags.symbolic or flags.reach else flags.only
     settings = read_settings(flags.settings())
     return run_checks(selectors, flags, settings, flags.reports or (), only=only)

@@ -9,7 +9,7 @@ import typing
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.reply import asked_for
@@ -20,6 +20,9 @@ if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quic
     import typer
 
     from tlaverify.api.model_task import ModelTask
+
+_SYMBOLIC_DEPTH: Final = 10
+"""As in Apalache."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -258,11 +261,15 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
     simulate: Annotated[bool, typer.Option("--simulate", help="Check random behaviours, not all states.")] = (
         False
     )
+    symbolic: Annotated[
+        bool, typer.Option("--symbolic", help="Search the first steps with a solver, without listing states.")
+    ] = False
     runs: Annotated[
         int | None, typer.Option(metavar="N", help="With --simulate: the behaviours (default 1000).")
     ] = None
     depth: Annotated[
-        int | None, typer.Option(metavar="N", help="With --simulate: the steps of each (default 100).")
+        int | None,
+        typer.Option(metavar="N", help="The steps of --simulate (default 100) or --symbolic (default 10)."),
     ] = None
     reach: Annotated[
         list[str] | None,
@@ -277,9 +284,12 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
 
     def require_one_task(self) -> None:
         """Raises UsageProblem for flags that would have no effect."""
-        for flag, number in (("--runs", self.runs), ("--depth", self.depth)):
+        if self.symbolic:
+            self._require_only_symbolic()
+        for flag, number in (("--runs", self.runs), ("--depth", None if self.symbolic else self.depth)):
             if number is not None and (number < 1 or not self.simulate):
-                raise UsageProblem(f"{flag} takes a positive number, and needs --simulate")
+                other = " or --symbolic" if flag == "--depth" else ""
+                raise UsageProblem(f"{flag} takes a positive number, and needs --simulate{other}")
         if self.reach and (self.properties or self.expect_violation):
             raise UsageProblem("--reach replaces the checks of the model, so none can be selected")
         if (self.simulate or self.reach) and (self.only == "proofs" or self.keywords):
@@ -294,11 +304,23 @@ class RunFlags(ReportFlags, ModelFlags, ConfirmFlags):
             if file.suffix in (".tla", ".cfg"):
                 raise UsageProblem(f"{file} would be overwritten", "name a .dot file or a .json file")
 
+    def _require_only_symbolic(self) -> None:
+        if self.simulate or self.reach or self.graph or self.max_states:
+            raise UsageProblem("--symbolic conflicts with --simulate, --reach, --graph and --max-states")
+        if self.only == "proofs" or self.keywords or self.confirm or self.confirm_tlapm:
+            raise UsageProblem("--symbolic is about models, not proofs")
+        if self.depth is not None and self.depth < 0:
+            raise UsageProblem("--depth takes a number of steps")
+
     def task(self, max_states: int | None, fail_fast: bool) -> ModelTask:
         """What to do with each model.  A simulation without --seed gets a new one."""
         from tlaverify.api.model_task import ModelTask
         from tlaverify.models.modelcheck.resources import Simulation
 
+        if self.symbolic:
+            return ModelTask(
+                None, fail_fast, symbolic_depth=_SYMBOLIC_DEPTH if self.depth is None else self.depth
+            )
         usual, simulation = Simulation(), None
         if self.simulate:
             seed = int.from_bytes(os.urandom(3)) if self.seed is None else self.seed

@@ -64,6 +64,7 @@ class _Tools:
         init: Named = "",
         next: Named = "",
         cinit: Initialiser = "",
+        symbolic_depth: Annotated[int | None, Field(ge=0, description="Search only so many steps.")] = None,
         text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
@@ -83,6 +84,7 @@ class _Tools:
             init=init,
             next=next,
             cinit=cinit,
+            symbolic_depth=symbolic_depth,
         )
 
     async def show_obligation(

@@ -50,12 +50,22 @@ class TypeAnnotations:
         texts = [module.source.text for module in modules if "@type" in module.source.text]
         aliases = {name: text for whole in texts for name, text in _ALIAS.findall(whole)}
         self.types: Final[dict[str, AnnotatedType]] = {}
-        for text in texts:
+        self._all: Final[list[tuple[str, AnnotatedType]]] = []
+        self._texts: Final = list({module.path: module.source.text for module in modules}.values())
+        for text in dict.fromkeys(texts):
             code = _COMMENT.sub(lambda comment: " " * len(comment[0]), text)
             for found in _ANNOTATION.finditer(text):
                 names = (name[0] for name in _NAME.finditer(code, found.end()) if name[0] not in RESERVED)
                 with suppress(IndexError, RecursionError):
-                    self.types[next(names, "")] = _TypeParser(found[1], aliases).read_type()
+                    self._all.append((next(names, ""), _TypeParser(found[1], aliases).read_type()))
+        self.types.update(self._all)
+
+    def find_unambiguous(self, name: str) -> AnnotatedType | None:
+        """The type of a name, if all its definitions are annotated alike."""
+        found = [type_ for own, type_ in self._all if own == name]
+        head = re.compile(rf"\b{re.escape(name)}\s*(?:\([^=]*?\)\s*)?==")
+        defined = sum(len(head.findall(_COMMENT.sub(" ", text))) for text in self._texts)
+        return found[0] if len(set(found)) == 1 and len(found) >= defined else None
 
     def make_set(self, type_: AnnotatedType, example: Term | None = None) -> Term | None:
         """The values of a type; None if the domain of a function is unknown.

@@ -82,6 +82,7 @@ class Subject:
     theorem   the id of the open theorem that gives the check, if nothing else names a property.
     step_start  the model's INIT, if it restates the invariant and ``system`` has the module's Init instead.
     initialiser  the text of the formula that ``--cinit`` assumes, if any.
+    generated  each ``Gen(n)`` that limits a choice in ``system``.
     """
 
     program: Program
@@ -93,6 +94,7 @@ class Subject:
     theorem: str = ""
     step_start: Term | None = None
     initialiser: tuple[str, ...] = ()
+    generated: tuple[str, ...] = ()
 
     @property
     def has_steps_of_model(self) -> bool:
@@ -106,12 +108,12 @@ class Subject:
         return any(own is not None and not _have_same_steps(own, self.system) for own in specs)
 
 
-def refuse_free_choices(subject: Subject) -> None:
+def refuse_free_choices(subject: Subject, *hints: str) -> None:
     """Raise DiagnosticError if the subject uses Gen or Guess.  A proof would be about only one choice."""
     system = subject.system
     terms = [system.specification, *system.assumed, *(c.formula for c in subject.checks if c.formula)]
     if stub := stub_problem(terms, system.definitions):
-        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
+        raise error_at("free-choice", stub, system.place, hints=(*hints, FREE_CHOICE))
 
 
 def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import (
     Question,
@@ -19,11 +20,15 @@ from tlaverify.induction.question.subject import (
 from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
+from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.readings import FREE_CHOICE
+from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -37,7 +42,11 @@ def read_candidate(
     subject = open_subject(question, workspace, options.roots)
     invariants = _list_invariants(question, subject)
     subject = with_own_init(subject, [formula for _, formula in invariants], bool(question.specification))
-    refuse_free_choices(subject)
+    if options.fixed_constants:
+        subject = _with_free_choices(subject)
+    refuse_free_choices(
+        subject, HOISTING_HINT if options.fixed_constants else "--fixed-constants tries all choices"
+    )
     _require_new_module(options.proof_file, subject)
     context = QuestionContext(
         question,
@@ -54,6 +63,23 @@ def read_candidate(
     _require_predicates(question, system, additions.hints)
     names = (name or f"Lemma{number}" for number, (name, _) in enumerate(lemmas, 1))
     return context, [*invariants, *zip(names, additions.hints, strict=True)]
+
+
+def _with_free_choices(subject: Subject) -> Subject:
+    """Hoist Gen and Guess.  Raises DiagnosticError if a replacement in the model has one."""
+    system, model = subject.system, subject.model
+    replaced = set()
+    if model is not None:
+        replaced = {name.rpartition("!")[2] for name in model.configuration.lines}
+        entries = map(model.module.scope.lookup, model.configuration.replaced.values())
+        others = [eta(entry.definition.symbol) for entry in entries if isinstance(entry, Defined)]
+        if stub := stub_problem(others, model.module.definitions):
+            raise error_at("free-choice", stub, model.place, hints=(FREE_CHOICE,))
+    kept = {s: own for s, own in system.definitions.items() if s.name.rpartition("!")[2] not in replaced}
+    if model is not None and model.replaces_temporal(system.specification):
+        return subject
+    system, generated = hoist_free_choices(system, subject.program, kept)
+    return replace(subject, system=system, generated=generated)
 
 
 def _require_new_module(file: Path | None, subject: Subject) -> None:

@@ -212,7 +212,9 @@ class InductionTable:
 
     @property
     def bounds(self) -> tuple[str, ...]:
-        return deduplicate(bound for cell in self.cells for bound in cell.bounds)
+        return deduplicate(
+            (*self.subject.generated, *(bound for cell in self.cells for bound in cell.bounds))
+        )
 
     @property
     def passes(self) -> bool:

@@ -63,6 +63,8 @@ class Status(Enum):
     """For a liveness property in a graph from which a constraint has removed states or steps."""
     SAMPLED = "sampled"
     """A simulation has found no violation.  That is no pass."""
+    BOUNDED = "bounded"
+    """A symbolic search has found no violation within the steps that ``reason`` names.  That is no pass."""
     WITNESSED = "witnessed"
     """For ``_POSSIBLE``: a reachable state or step satisfies the predicate."""
     NOT_CHECKED = "not checked"
@@ -218,4 +220,6 @@ class Finding:
             return f"false in a state of {self.coverage.phrase}"
         if self.status is Status.NOT_CHECKED:
             return f"not checked in {self.coverage.phrase}: {self.reason}"
+        if self.status is Status.BOUNDED:
+            return self.reason
         return f"true in {self.coverage.extent} of {self.coverage.phrase}"

@@ -21,6 +21,7 @@ _EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
     "proved": "holds",
     "tested": "holds",
     "sampled": "holds",
+    "bounded": "holds",
     "violated as expected": "holds",
     "violated": "violated",
     "unfinished": "open",

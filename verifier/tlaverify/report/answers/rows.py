@@ -68,6 +68,8 @@ def _summary(answer: ModelAnswer, no_proof: str, remark: str) -> str:
             return _summarise_violation(answer) + remark
         case Status.SAMPLED:
             return f"only sampled: no violation in {plural(coverage.walked, 'step')} through {coverage.count}"
+        case Status.BOUNDED:
+            return finding.reason + _limits(coverage)
         case Status.WITNESSED:
             return "witnessed in the model"
         case Status.NOT_CHECKED if answer.violation is not None:

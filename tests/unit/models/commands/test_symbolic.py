@@ -1,0 +1,103 @@
+"""``check --symbolic``, and Gen and Guess as free choices.  Each pass has a false twin."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify import api
+
+Folder = Any
+COUNTER = r"""VARIABLE x
+Init == x = 0
+Add(n) == x' = x + n
+Next == \E n \in 1..2 : Add(n)
+Inv == x < 6
+Low == x < 3
+Live == <>(x = 9)"""
+CHECK = "check M.tla --symbolic"
+
+
+def test_the_depth_decides(folder: Folder) -> None:
+    folder.module("M", COUNTER)
+    assert folder.verify(f"{CHECK} --inv Inv --depth 2") == 0, folder.output
+    assert "no violation within 2 steps" in folder.output
+    assert "passed" not in folder.output
+    assert folder.verify(f"{CHECK} --inv Inv --itf t.json") == 10
+    assert "Add(2)" in folder.output
+    assert len(json.loads(Path("t.json").read_text(encoding="utf-8"))["states"]) == 4
+    assert folder.verify(f"{CHECK} --inv Inv --depth 0 --json") == 0
+    assert '"bounded"' in folder.output
+    assert not api.check(Path("M.tla"), properties=["Inv"], symbolic_depth=2).proved
+    assert api.check(Path("M.tla"), properties=["Inv"], symbolic_depth=3).exit_code == 10
+
+
+@pytest.mark.parametrize(
+    ("more", "configuration", "flags", "code"),
+    [
+        ("", "CONSTRAINT Low", "--no-deadlock", 0),
+        ("", "CONSTRAINT Low", "", 11),
+        ("", "CONSTRAINT Low PROPERTY Live", "--no-deadlock", 11),
+        ("", "INVARIANT Low", "-x", 10),
+        ("", "", "--expect-violation Inv --depth 2", 11),
+        ("", "", "--expect-violation Inv --depth 3", 0),
+        ("", "", "--simulate", 2),
+        ("ASSUME 1 = 2", "", "-p Inv --depth 1", 10),
+        ("CONSTANT N", "", "-p Inv --depth 1", 11),
+        ("Big(n) == x' = 9", "CONSTANT Add <- Big", "-p Inv --depth 1", 10),
+        (r"Never == x \in {}", "", "-p Inv --init Never", 11),
+        ("Draw == x' = RandomElement({0, 9})", "", "-p Inv --next Draw", 11),
+        ("Wrong == x' = <<1>>[x + 1]", "", "-p Inv --next Wrong", 11),
+        (r"Cut == \E s \in Seq({1}) : x' = Len(s)", "", "-p Inv --next Cut --depth 1", 11),
+    ],
+)
+def test_exit_codes(folder: Folder, more: str, configuration: str, flags: str, code: int) -> None:
+    folder.module("M", f"{COUNTER}\n{more}", f"INIT Init NEXT Next INVARIANT Inv {configuration}")
+    assert folder.verify(f"{CHECK} {flags}") == code, folder.output
+
+
+def write_step(folder: Folder, step: str, configuration: str | None = None) -> None:
+    head = "EXTENDS Integers, Sequences, FiniteSets, Apalache\nVARIABLE (* @type: Int; *) x"
+    folder.module("M", f"{head}\nInit == x = Guess(0..2)\nInv == x \\in 0..2\nNext == {step}", configuration)
+
+
+@pytest.mark.parametrize("command", [f"{CHECK} --depth 2", "inductive M.tla --fixed-constants"])
+@pytest.mark.parametrize(
+    ("step", "codes"),
+    [
+        ("x' = Guess(0..2)", [0]),
+        ("x' := Guess(0..3)", [10]),
+        ("LET g == Guess(0..9) IN x' = g - g", [0]),
+        ("x' = Guess(0..9) - Guess(0..9)", [10]),
+        (r"LET f == [i \in 1..2 |-> Guess({0, 1})] IN x' = f[1] + f[2]", [0]),
+        (r"LET f == [i \in 1..2 |-> Guess({0, 1})] IN x' = f[1] - f[2]", [10]),
+        (r"x' = Gen(1) /\ x' > 0 /\ x' < 3", [0]),
+        (r"x' = Gen(1) /\ x' > 1000", [10]),
+        ("LET (* @type: Seq(Bool); *) g == Gen(2) IN x' = Len(g)", [0]),
+        ("LET (* @type: Seq(Bool); *) g == Gen(3) IN x' = Len(g)", [10]),
+        ("LET (* @type: Set(Int); *) g == Gen(2) IN x' = Cardinality(g)", [0]),
+        ("LET (* @type: Set(Int); *) g == Gen(3) IN x' = Cardinality(g)", [10]),
+        ("LET (* @type: Set(Str); *) g == Gen(3) IN x' = Cardinality(g)", [10, 11]),
+        ("LET (* @type: Set(NODE); *) g == Gen(3) IN x' = Cardinality(g)", [4, 11]),
+        ("x' = Guess(1..x)", [10, 11]),
+        ("x' = IF x = 0 THEN 7 ELSE Guess(1..x)", [10, 11]),
+        ("IF x = 0 THEN x' = 1 ELSE x' = Guess(1..x)", [0]),
+        (r"x' = Cardinality({Guess(1..3) : i \in 1..3})", [4, 11]),
+    ],
+)
+def test_free_choices(folder: Folder, command: str, step: str, codes: list[int]) -> None:
+    write_step(folder, step)
+    assert folder.verify(f"{command} --inv Inv") in codes, folder.output
+    assert "Gen(2)" not in step or "Gen(2)" in folder.output
+
+
+@pytest.mark.parametrize("command", [CHECK, "inductive M.tla --fixed-constants"])
+@pytest.mark.parametrize("other", ["Guess(0..3)", "3"])
+def test_a_replacement_is_not_lost(folder: Folder, command: str, other: str) -> None:
+    write_step(
+        folder, f"x' = Guess(0..2)\nOther == x' = {other}", "INIT Init NEXT Next CONSTANT Next <- Other"
+    )
+    assert folder.verify(f"{command} --inv Inv") in (4, 10, 11), folder.output

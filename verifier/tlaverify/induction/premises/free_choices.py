@@ -1,0 +1,236 @@
+r"""Turn Apalache's ``Gen(n)`` and ``Guess(S)`` into existential quantifiers (ADR 099).
+
+    x' = Guess(S) + 1           becomes   \E choice \in S : x' = choice + 1
+    f = [p \in P |-> Gen(1)]    becomes   \E choice \in [P -> Int] : f = [p \in P |-> choice[p]]
+
+An occurrence that cannot be moved stays as it is, and the caller must refuse it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from tlaverify.induction.premises.annotations import AnnotatedType, TypeAnnotations
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.kernel.binders import bind, exists, fresh, inline_first, open_bind, open_first
+from tlaverify.kernel.rewrite import expand_call, substitute, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Let,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    disjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.readings import is_guess, name_in_tlc
+from tlaverify.models.modelcheck.model import symbols_under
+from tlaverify.models.systems.actions import disjuncts
+from tlaverify.models.systems.system import Action, TransitionSystem
+
+HOISTING_HINT: Final = (
+    "in Init and Next, Gen needs a @type of Int, Bool, Str, sets, sequences, tuples or records"
+)
+_BASIC_SETS: Final = {"Int": "Int", "Bool": "BOOLEAN", "Str": "STRING"}
+_ABOUT_OTHER_STATES: Final = ("'", "ENABLED", "UNCHANGED", "[]_", "<<>>_", "\\cdot")
+
+
+def hoist_free_choices(
+    system: TransitionSystem, program: Program, definitions: Mapping[Symbol, Definition]
+) -> tuple[TransitionSystem, tuple[str, ...]]:
+    """The rewritten system, and each ``Gen(n)`` that limits a size.  Only these definitions are expanded."""
+    if not any(map(is_guess, symbols_under([system.init, system.next], definitions))):
+        return system, ()
+    hoister = _Hoister(definitions, TypeAnnotations(program, system), system)
+    actions = tuple(hoister.split(Action("Next", (), system.next, system.place)))
+    steps = disjunction([action.closed for action in actions])
+    system = replace(system, init=hoister.rewrite(system.init), next=steps, actions=actions, fairness=())
+    return replace(system, specification=system.formula), tuple(dict.fromkeys(hoister.bounds))
+
+
+class _Hoister:
+    def __init__(
+        self, definitions: Mapping[Symbol, Definition], annotations: TypeAnnotations, system: TransitionSystem
+    ) -> None:
+        self._definitions, self._annotations, self._written = definitions, annotations, system.definitions
+        self.bounds: Final[list[str]] = []
+
+    def split(self, action: Action) -> Iterator[Action]:
+        """Unlike ``disjuncts``, this never expands a LET with a choice, which would make it several."""
+        term = action.formula
+        if not self._has_choice(term):
+            for part in disjuncts(term, self._definitions, action.place):
+                yield replace(part, parameters=(*action.parameters, *part.parameters))
+        elif is_builtin(term, "\\/"):
+            for disjunct in term.args:
+                yield from self.split(replace(action, formula=disjunct))
+        elif (
+            isinstance(term, Bind)
+            and term.binder is Binder.EXISTS
+            and not any(bound.domain and self._has_choice(bound.domain) for bound in term.bounds)
+        ):
+            bounds, inner = open_bind(term)
+            yield from self.split(replace(action, parameters=(*action.parameters, *bounds), formula=inner))
+        elif isinstance(term, Apply) and (body := self._expand(term)):
+            yield from self.split(replace(action, name=term.op.name, formula=body))
+        else:
+            yield replace(action, formula=self.rewrite(term))
+
+    def rewrite(self, formula: Term) -> Term:
+        """For a formula in a positive position.  Each quantifier stays as far inside as it can."""
+        choices: list[Bound] = []
+        if not self._has_choice(formula):
+            return formula
+        if is_builtin_of(formula, ("/\\", "\\/")):
+            return builtin(formula.op.name, *map(self.rewrite, formula.args))
+        if is_builtin_of(formula, ("IF", "=>")):
+            condition = self._extract(choices, formula.args[0], AnnotatedType("Bool"))
+            return exists(choices, builtin(formula.op.name, condition, *map(self.rewrite, formula.args[1:])))
+        if isinstance(formula, Bind) and formula.binder in (Binder.EXISTS, Binder.FORALL):
+            bounds, inner = open_bind(formula)
+            plain = [Bound(b.symbol, b.domain and self._extract(choices, b.domain)) for b in bounds]
+            return exists(choices, bind(formula.binder, plain, self.rewrite(inner)))
+        if isinstance(formula, Let) and (rest := self._inline(choices, formula)):
+            return exists(choices, self.rewrite(rest))
+        if isinstance(formula, Apply) and (body := self._expand(formula)):
+            return self.rewrite(body)
+        atom = self._extract(choices, formula, AnnotatedType("Bool"))
+        return exists(choices, atom)
+
+    def _extract(self, choices: list[Bound], term: Term, type_: AnnotatedType | None = None) -> Term:
+        """Replace the choices in an expression by new variables, which are added to ``choices``."""
+        if not self._has_choice(term) or is_builtin_of(term, _ABOUT_OTHER_STATES):
+            return term
+        if isinstance(term, Let) and (rest := self._inline(choices, term)):
+            return self._extract(choices, rest, type_)
+        if isinstance(term, Bind) and term.binder is Binder.FUNCTION and len(term.bounds) == 1:
+            return self._extract_pointwise(choices, term, type_)
+        if not isinstance(term, Apply):
+            return term
+        if body := self._expand(term):
+            return self._extract(choices, body, type_ or self._find_type(term.op))
+        if term.op.kind is Kind.BUILTIN:
+            return Apply(
+                term.op,
+                tuple(map(partial(self._extract, choices), term.args, self._type_arguments(term, type_))),
+            )
+        if (domain := self._make_domain(choices, term, type_)) is None:
+            return term
+        choices.append(Bound(fresh("choice"), domain))
+        return ref(choices[-1].symbol)
+
+    def _extract_pointwise(self, choices: list[Bound], function: Bind, type_: AnnotatedType | None) -> Term:
+        (point,), body = open_bind(function)
+        inner: list[Bound] = []
+        body = self._extract(inner, body, type_.parts[1] if type_ and type_.kind == "->" else None)
+        local = {point.symbol, *(choice.symbol for choice in inner)}
+        if any(choice.domain and choice.domain.free & local for choice in inner):
+            return function
+        for choice in inner:
+            assert point.domain is not None and choice.domain is not None
+            choices.append(Bound(fresh("choice"), builtin("[->]", point.domain, choice.domain)))
+            body = substitute(
+                body, {choice.symbol: builtin("APPLY", ref(choices[-1].symbol), ref(point.symbol))}
+            )
+        return bind(Binder.FUNCTION, [point], body)
+
+    def _inline(self, choices: list[Bound], term: Let) -> Term | None:
+        """The LET without its first definition.  One without parameters chooses only once."""
+        first, rest = open_first(term)
+        calls = (t for t in subterms(rest) if isinstance(t, Apply) and t.op == first.symbol)
+        if first.recursive or any(map(self._has_choice, calls)):
+            return None
+        if first.params:
+            return inline_first(term)
+        value = self._extract(choices, first.body, self._find_type(first.symbol))
+        return None if self._has_choice(value) else substitute(rest, {first.symbol: value})
+
+    def _expand(self, call: Apply) -> Term | None:
+        """The body of a call, unless it would repeat a choice in an argument."""
+        definition = self._definitions.get(call.op)
+        if definition is None or definition.recursive or self._is_choice(call.op):
+            return None
+        used = [part.op for part in subterms(definition.body) if isinstance(part, Apply)]
+        pairs = zip(definition.params, call.args, strict=True)
+        if any(used.count(parameter) > 1 and self._has_choice(argument) for parameter, argument in pairs):
+            return None
+        return expand_call(definition, call.args)
+
+    def _make_domain(self, choices: list[Bound], call: Apply, type_: AnnotatedType | None) -> Term | None:
+        name = name_in_tlc(call.op)[1] if self._is_choice(call.op) else ""
+        if name == "Gen" and type_ is not None:
+            return self._make_generated(type_, call)
+        if name != "Guess":
+            return None
+        members = self._extract(choices, call.args[0])
+        if is_builtin_of(members, ("Nat", "Int", "BOOLEAN", "SUBSET")) or (
+            is_builtin(members, "{}") and members.args
+        ):
+            return members
+        # An empty set must not disable the step: its Guess is some value, of which nothing is known.
+        unknown = bind(Binder.CHOOSE, [Bound(fresh("x"), members)], builtin("TRUE"))
+        return builtin("IF", builtin("=", members, builtin("{}")), builtin("{}", unknown), members)
+
+    def _make_generated(self, type_: AnnotatedType, call: Apply) -> Term | None:
+        """All values of the type whose sets and sequences have at most n elements."""
+        if type_.kind in _BASIC_SETS:
+            return builtin(_BASIC_SETS[type_.kind])
+        parts = [made for part in type_.parts if (made := self._make_generated(part, call))]
+        if len(parts) < len(type_.parts):
+            return None
+        if type_.kind == "{":
+            return builtin(
+                "RECSET", *(t for pair in zip(map(Str, type_.labels), parts, strict=True) for t in pair)
+            )
+        if type_.kind == "<<" and len(parts) > 1:
+            return builtin("\\X", *parts)
+        if type_.kind not in ("Set", "Seq"):
+            return None
+        self.bounds.append(show(call, ONE_LINE))
+        value, size = fresh("s"), call.args[0]
+        if type_.kind == "Seq":
+            is_short = builtin("<=", builtin("Len", ref(value)), size)
+            return bind(Binder.FILTER, [Bound(value, builtin("Seq", *parts))], is_short)
+        is_small = builtin("<=", Apply(CARDINALITY, (ref(value),)), size)
+        test = builtin("/\\", Apply(IS_FINITE, (ref(value),)), is_small)
+        return bind(Binder.FILTER, [Bound(value, builtin("SUBSET", *parts))], test)
+
+    def _type_arguments(self, term: Apply, type_: AnnotatedType | None) -> list[AnnotatedType | None]:
+        name, count = term.op.name, len(term.args)
+        if name == "=":
+            sides = (side.args[0] if is_builtin(side, "'") else side for side in reversed(term.args))
+            return [
+                self._find_type(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
+                for s in sides
+            ]
+        if name == "IF":
+            return [AnnotatedType("Bool"), type_, type_]
+        if name == "REC" and type_ is not None and type_.kind == "{":
+            fields = dict[Term, AnnotatedType](zip(map(Str, type_.labels), type_.parts, strict=True))
+            return [own for label in term.args[::2] for own in (None, fields.get(label))]
+        return [type_ if name in ("\\cup", "\\cap", "\\", "\\o", "+", "-") else None] * count
+
+    def _find_type(self, symbol: Symbol) -> AnnotatedType | None:
+        found = self._annotations.find_unambiguous(symbol.name.rpartition("!")[2])
+        return found.parts[-1] if found and found.kind == "=>" and found.parts else found
+
+    def _is_choice(self, symbol: Symbol) -> bool:
+        """A configuration may have replaced Gen or Guess."""
+        return is_guess(symbol) and self._definitions.get(symbol) == self._written.get(symbol)
+
+    def _has_choice(self, term: Term) -> bool:
+        return any(map(self._is_choice, symbols_under([term], self._definitions)))
