@@ -55,6 +55,7 @@ CODES: dict[str, str] = {
     "ledger-unconfirmed": "no other solver or encoding confirms a proof, and no ledger says so",
     "ledger-new": "an unproved step is not in any ledger",
     "ledger-model": "a check, a constant or a constraint of a TLC model differs from the ledger",
+    "ledger-weaker": "an inductive invariant is checked less than the ledger says",
     "violated": "a behaviour violates a property, or a check of a TLC model",
     "unfinished": "a TLC model has an error, or a check is neither covered by a theorem nor tested in full",
     "denied": "a theorem depends on something that --deny forbids",

@@ -88,6 +88,9 @@ def _gate_document(
     checked = run_document(transcript, lambda: {o.id: o for o in work.project.obligations})
     models = work.models
     checks = {m.name: m.ledger.checks for m in models.recorded.values()}
+    for module, ledger in models.inductive.recorded.items():
+        lines = (CheckLine(line.check, line.statement, line.strength) for line in ledger.checks)
+        checks[f"{shown_path(str(module))} (inductive)"] = tuple(lines)
     left = [
         (shown_path(str(real)), models.unreadable[real].message if real in models.unreadable else INTERRUPTED)
         for real in models.files

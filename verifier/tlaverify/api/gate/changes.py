@@ -35,7 +35,7 @@ def find_changes(work: GateRun) -> list[Change]:
             message = f"the ledger {shown_path(str(one.file))} {one.problem}"
             out.append(Change("ledger", one.file.stem, message, (), where, hints=hints))
     out += work.models.changes()
-    if not work.listed and not work.models.listed:
+    if not work.listed and not work.models.ledger_count:
         out = [c for c in out if c.code != "ledger-model"]
         nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
         out.append(_no_ledger_change(work.folder, tuple(nothing) or (write_ledgers(),)))
@@ -59,7 +59,7 @@ def find_regressions(work: GateRun) -> list[Change]:
     kept = {module.name for module in work.run.modules if module.refused or not module.readable}
     kept -= {module.name for module in work.run.modules if module.readable and not module.refused}
     confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
-    lost = (c for c in work.models.changes() if c.code == "ledger-missing")
+    lost = (c for c in work.models.changes() if c.code in ("ledger-missing", "ledger-weaker"))
     return [
         c
         for c in (*_compare_modules(work, list(new_ledgers(work))), *lost)
@@ -123,7 +123,7 @@ def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagno
 
     A newly unproved theorem that no model checks is explored in small instances.
     """
-    shown: list[Diagnostic] = []
+    shown = [failure for failure in work.models.inductive.failures if failure.code == "violated"]
     files: set[str] = set()
     for now, outcomes in work.models.with_verdict("violated"):
         old = work.models.listed.get(named_path(now.model.file))

@@ -85,11 +85,11 @@ def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
     An error or a proof from contradictory assumptions makes the check fail even if it is listed.
     """
     listed = {one.ledger.module for one in work.listed if one.ledger is not None}
-    lost = any(c.code in ("ledger", "ledger-missing") for c in found) or any(
+    lost = any(c.code in ("ledger", "ledger-missing", "ledger-weaker") for c in found) or any(
         m.refused and m.name in listed for m in work.run.modules
     )
     plain = exit_code(work.run, work.project)
-    if plain is Exit.NOTHING and work.models.recorded and not work.project.unmatched:
+    if plain is Exit.NOTHING and work.models.has_results and not work.project.unmatched:
         plain = Exit.PROVED
     if lost and plain in (Exit.UNREADABLE, Exit.NOTHING):
         plain = Exit.REGRESSED

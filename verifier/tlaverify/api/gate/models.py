@@ -11,6 +11,7 @@ from typing import Final
 from tlaverify.api.accounting import left_out_models, selection_notes
 from tlaverify.api.configurations import configurations
 from tlaverify.api.exploring import read_model
+from tlaverify.api.gate.inductive import InductiveSelection, check_inductive
 from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, models_exit, theorems_of
@@ -18,7 +19,7 @@ from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
-from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.find_model import resources_of
 from tlaverify.check.session.folders import is_inside
@@ -40,6 +41,7 @@ class ModelSelection:
     damaged     the changes for ledgers that cannot be read.
     unreadable  the errors of the configurations that cannot be read.
     left_out    the configurations that belong to the selected paths, but are not checked.
+    inductive   the inductive invariants, which pass or fail along with the models.
     """
 
     files: dict[Path, Path] = field(default_factory=dict)
@@ -48,9 +50,18 @@ class ModelSelection:
     unreadable: dict[Path, Diagnostic] = field(default_factory=dict)
     recorded: dict[Path, RecordedModel] = field(default_factory=dict)
     left_out: list[Path] = field(default_factory=list)
+    inductive: InductiveSelection = field(default_factory=InductiveSelection)
 
     def __bool__(self) -> bool:
-        return bool(self.files or self.listed or self.damaged)
+        return bool(self.files or self.listed or self.damaged or self.inductive)
+
+    @property
+    def ledger_count(self) -> int:
+        return len(self.listed) + len(self.inductive.listed)
+
+    @property
+    def has_results(self) -> bool:
+        return bool(self.recorded or self.inductive.recorded)
 
     @property
     def provers(self) -> set[str]:
@@ -67,7 +78,8 @@ class ModelSelection:
     @property
     def exit_code(self) -> Exit:
         """The exit code for the checks.  No ledger excuses a violation or an unfinished test."""
-        return models_exit([o for model in self.recorded.values() for o in model.outcomes])
+        outcomes = [o for model in self.recorded.values() for o in model.outcomes]
+        return first_of([models_exit(outcomes), self.inductive.exit_code])
 
     def with_verdict(self, verdict: str) -> Iterator[tuple[RecordedModel, list[CheckOutcome]]]:
         for model in self.recorded.values():
@@ -76,6 +88,7 @@ class ModelSelection:
 
     def changes(self) -> Iterator[Change]:
         yield from self.damaged
+        yield from self.inductive.changes()
         for real, problem in self.unreadable.items():
             name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
             yield Change(
@@ -104,6 +117,7 @@ class ModelSelection:
         models = (recorded.model for recorded in self.recorded.values())
         notes = selection_notes(self.left_out, [(m.file, m.guessed) for m in models if m.guessed])
         sentences = [f"{head}: {parts}"] if counts else []
+        sentences += self.inductive.summary()
         sentences += (note.message for note in notes)
         return ["; ".join(sentences)] if sentences else []
 
@@ -117,7 +131,7 @@ class ModelSelection:
             unfinished_diagnostic(model.name, outcomes, Annotation(model.model.model.place))
             for model, outcomes in self.with_verdict("unfinished")
             if model.name not in violated
-        ]
+        ] + [failure for failure in self.inductive.failures if failure.code == "unfinished"]
 
 
 def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
@@ -166,3 +180,4 @@ def check_models(
             outcomes = model.outcomes(theorems, gate.max_states, progress)
         selection.recorded[real] = record_model(model, outcomes, gate.ledger_folder)
         observer.warn(model.warnings)
+    check_inductive(selection.inductive, gate, observer)

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from tlaverify.api.accounting import unchecked_arguments
 from tlaverify.api.checking import cached_workers, check_project, load_caches
+from tlaverify.api.gate.inductive import select_inductive
 from tlaverify.api.gate.models import ModelSelection, check_models, select_models
 from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
@@ -86,6 +87,7 @@ def run_gate(
             for one in listed
             if one.module is None or one.module in read or _is_selected(one.module, texts, gate.folders)
         ]
+    models.inductive = select_inductive(texts, project, gate)
     observer.on_read(project)
     options = replace(gate.options, fail_fast=False)
     known = {} if thorough else _triage_changes(project, listed, options)
@@ -112,6 +114,7 @@ def run_gate(
     if not (run.interrupted or models.unreadable or models.gone):
         used = [*map(str, models.files), *(f for one in models.recorded.values() for f in one.model.files)]
         used += (str(one.module) for one in listed if one.module)
+        used += map(str, (*models.inductive.recorded, *models.inductive.listed))
         unchecked = dict(unchecked_arguments(texts, project, used))
         observer.warn(unchecked.values())
         project = replace(project, unmatched=(*project.unmatched, *unchecked))

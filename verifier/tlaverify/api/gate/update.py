@@ -10,7 +10,13 @@ from typing import Literal
 
 from tlaverify.api.gate.changes import find_regressions, find_violations, repair_commands
 from tlaverify.api.gate.run import GateRun, new_ledgers
-from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
+from tlaverify.check.ledger.files import (
+    inductive_ledger_file,
+    ledger_file,
+    model_ledger_file,
+    write_hints,
+    write_ledger,
+)
 from tlaverify.check.ledger.model import Ledger
 from tlaverify.check.ledger.outcomes import condense_changes
 from tlaverify.check.ledger.record import relative_path
@@ -133,6 +139,7 @@ def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[Ledg
             )
         yield from _remove_gone_modules(work, written)
         yield from _write_models(work)
+        yield from _write_inductive(work)
     except OSError as error:
         raise UsageProblem(f"cannot write the ledgers: {error}", f"they are in {work.folder}") from None
 
@@ -175,3 +182,15 @@ def _write_models(work: GateRun) -> Iterator[LedgerFile]:
         proved = sum(check.verdict == "proved" for check in checks)
         note = f"{plural(len(checks), 'check')}, {proved} proved"
         yield LedgerFile(file, "written" if changed else "unchanged", note)
+
+
+def _write_inductive(work: GateRun) -> Iterator[LedgerFile]:
+    selection = work.models.inductive
+    for module, (file, _) in selection.listed.items():
+        if module not in selection.recorded:
+            file.unlink()
+            yield LedgerFile(file, "removed", "its checks are gone")
+    for ledger in selection.recorded.values():
+        file = inductive_ledger_file(work.folder, ledger)
+        changed = write_ledger(file, ledger)
+        yield LedgerFile(file, "written" if changed else "unchanged", plural(len(ledger.checks), "check"))

@@ -1,7 +1,7 @@
 """Ledgers as JSON files.  Each entry has its own line, and the lines are sorted, so that diffs are readable.
 
 ``ledger.schema.json`` in this folder describes format 1 (JSON Schema 2020-12) for modules.  The ledgers of
-TLC models are in the subfolder ``models``.
+TLC models are in the subfolder ``models``, and those of inductive invariants in ``inductive``.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from dataclasses import fields
 from pathlib import Path
 from typing import Final, TypeVar
 
-from tlaverify.check.ledger.model import FORMAT, Ledger, ModelLedger
+from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.results import VERDICTS
 from tlaverify.solvers.schedule.hints import render_hints
@@ -22,7 +22,7 @@ from tlaverify.solvers.schedule.stored import structure
 
 REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
-_Ledger = TypeVar("_Ledger", Ledger, ModelLedger)
+_Ledger = TypeVar("_Ledger", Ledger, ModelLedger, InductiveLedger)
 
 
 class LedgerProblem(Exception):
@@ -66,6 +66,19 @@ def _flat_name(path: str) -> str:
 def model_ledger_file(folder: Path, ledger: ModelLedger) -> Path:
     """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
     return folder / "models" / _flat_name(ledger.path)
+
+
+def inductive_ledger_files(folder: Path) -> list[Path]:
+    return ledger_files(folder / "inductive")
+
+
+def inductive_ledger_file(folder: Path, ledger: InductiveLedger) -> Path:
+    return folder / "inductive" / _flat_name(ledger.path)
+
+
+def read_inductive_ledger(file: Path) -> InductiveLedger:
+    """Raises LedgerProblem."""
+    return _parse(_read(file), InductiveLedger)
 
 
 def read_ledger(file: Path) -> Ledger:
@@ -128,12 +141,14 @@ def _parse(text: str, kind: type[_Ledger]) -> _Ledger:
     return ledger
 
 
-def _validate(ledger: Ledger | ModelLedger) -> None:
+def _validate(ledger: Ledger | ModelLedger | InductiveLedger) -> None:
     """Raise ValueError for what the types allow, but the format does not."""
     for section in fields(ledger)[2:]:
         names = Counter(getattr(line, fields(line)[0].name) for line in getattr(ledger, section.name))
         if twice := [name for name, count in names.items() if count > 1]:
             raise ValueError(f"{min(twice)} is listed twice")
+    if isinstance(ledger, InductiveLedger) and (odd := {c.strength for c in ledger.checks} - {*STRENGTHS}):
+        raise ValueError(f"there is no strength {min(odd)!r}")
     if isinstance(ledger, Ledger):
         if not ledger.module or not ledger.path:
             raise ValueError("no module, or no path")
@@ -142,7 +157,7 @@ def _validate(ledger: Ledger | ModelLedger) -> None:
             raise ValueError(f"there is no verdict {min(unknown)!r}")
 
 
-def render_ledger(ledger: Ledger | ModelLedger) -> str:
+def render_ledger(ledger: Ledger | ModelLedger | InductiveLedger) -> str:
     """The ledger as text.  Equal ledgers have the same text."""
     head = [f'"format": {FORMAT}', f'"module": {_json(ledger.module)}', f'"path": {_json(ledger.path)}']
     sections = []
@@ -165,7 +180,7 @@ def _json(value: object) -> str:
     return json.dumps(value, ensure_ascii=False)
 
 
-def write_ledger(file: Path, ledger: Ledger | ModelLedger) -> bool:
+def write_ledger(file: Path, ledger: Ledger | ModelLedger | InductiveLedger) -> bool:
     """Write the ledger atomically.  Returns whether the file changed.  Raises OSError."""
     return _write(file, render_ledger(ledger).encode())
 

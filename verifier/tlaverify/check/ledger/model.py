@@ -104,6 +104,36 @@ class ModelLedger:
     checks: tuple[CheckLine, ...] = ()
 
 
+STRENGTHS = ("failed", "bounded", "holds", "proved")
+"""Of an inductive invariant: none, within the user's bounds, for some constants, and for all."""
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveLine:
+    """The answer to an ``[[inductive]]`` table, which ``check`` names.
+
+    statement  the digest of the claim that the specification implies the invariants.
+    constants  each choice of the constants for which it holds; none if it is proved.
+    limits     the assumptions, the replaced definitions and the bounds on which the answer depends.
+    """
+
+    check: str
+    statement: str
+    strength: str
+    invariants: tuple[str, ...] = ()
+    constants: tuple[str, ...] = ()
+    limits: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveLedger:
+    """The inductive invariants of the module in ``path``, which is relative to the ledgers' folder."""
+
+    module: str
+    path: str
+    checks: tuple[InductiveLine, ...] = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Recorded:
     """The ledger of a run, with data for messages that a ledger does not contain.

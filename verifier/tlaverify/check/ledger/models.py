@@ -18,6 +18,7 @@ from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.semantics.translations import STALE, translation_warnings
 from tlaverify.models.evaluate.show import show_value
+from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.results import ASSUMPTIONS
 from tlaverify.models.states.tlc.project import record_of
 
@@ -64,7 +65,7 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
             name, digest(formula), outcome.verdict, "" if theorem is None else theorem.id
         )
     definitions = definition_records(module, model.model.program)
-    settings = [SettingLine("SPECIFICATION", digest(model.system.specification)), *_settings(model)]
+    settings = [SettingLine("SPECIFICATION", digest(model.system.specification)), *list_settings(model.model)]
     settings += _record_settings(model, folder)
     assumptions = assumption_records(module, model.model.program)
     settings += (SettingLine(f"{_ASSUME}{a.assumption}", a.statement) for a in assumptions)
@@ -102,8 +103,9 @@ def _record_settings(model: ConfiguredModel, folder: Path) -> Iterator[SettingLi
             yield SettingLine(f"EDITED TRANSLATION {Path(warning.annotations[0].place.path).stem}", "allowed")
 
 
-def _settings(model: ConfiguredModel) -> Iterator[SettingLine]:
-    configuration, module = model.model.configuration, model.model.module
+def list_settings(model: TlcModel) -> Iterator[SettingLine]:
+    """The constants, replacements and limits of the configuration."""
+    configuration, module = model.configuration, model.module
 
     def meaning(name: str) -> str:
         entry = module.scope.lookup(name)

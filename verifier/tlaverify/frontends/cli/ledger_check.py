@@ -145,7 +145,7 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     if comparison.exit is Exit.INTERNAL:
         yield "an internal error occurred: do not rely on these results"
         return
-    against = plural(len(work.listed) + len(work.models.listed), "ledger")
+    against = plural(len(work.listed) + work.models.ledger_count, "ledger")
     worse, unproved = sum(c.regression for c in found), work.open_theorems
     yield from work.models.summary()
     if not worse and unproved:

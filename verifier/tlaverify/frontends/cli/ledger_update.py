@@ -94,7 +94,7 @@ def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterat
     proofs = [summary_line(work.run.summary(), work.run.modules)] if work.run.results else []
     tested = () if quiet else tested_lines(transcript)
     yield from [*proofs, *tested, *work.models.summary()] or ["nothing was checked"]
-    if not (work.project.unreadable or (quiet and work.models.recorded)):
+    if not (work.project.unreadable or (quiet and work.models.has_results)):
         yield from (f"hint: {command}" for command in without_theorems(work.project.modules))
 
 

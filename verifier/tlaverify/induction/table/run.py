@@ -53,6 +53,7 @@ from tlaverify.induction.table.view import CellView, select_cells
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
+from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
@@ -299,6 +300,7 @@ class _Run:
                 scope.specification, scope.print_operand(self._candidate.formula), definitions
             ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            assumed_digests=tuple(statement_digest(f, self._system.definitions.get) for _, f in assumptions),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             added_types=self._candidate.added,
             constants=self._fixed.decider.constants,

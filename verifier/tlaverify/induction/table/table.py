@@ -149,6 +149,7 @@ class InductionTable:
     title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.
     invariants   the names of the definitions in the candidate.
     assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
+    assumed_digests  the digest of the meaning of each of these formulas.
     untyped      the variables that have no type.
     added_types  the name of the row with the types that the candidate lacks; empty if there is none.
     constants    the values for which the cells were decided.
@@ -176,6 +177,7 @@ class InductionTable:
     rows: tuple[ConjunctRow, ...]
     claim: InvarianceClaim
     assumptions: tuple[tuple[str, str], ...] = ()
+    assumed_digests: tuple[str, ...] = ()
     untyped: tuple[str, ...] = ()
     added_types: str = ""
     constants: FixedConstants = field(default_factory=FixedConstants)

@@ -19,12 +19,16 @@ from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.problems import did_you_mean
-from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.models.states.tlc.record import InductiveRecord, ModelRecord
 
-KEYS: Final = ("models", "edited_translations")
+KEYS: Final = ("models", "inductive", "edited_translations")
 _TYPES: Final[dict[str, type]] = {
     "config": str, "module": str, "include": list, "deadlock": bool, "set": dict, "properties": list,
     "env": dict, "data": list, "writable": list, "expect_violation": str,
+}  # fmt: skip
+_INDUCTIVE_TYPES: Final[dict[str, type]] = {
+    "module": str, "invariants": list, "name": str, "config": str, "set": dict, "init": str, "next": str,
+    "cinit": str, "assume": list, "fixed_constants": bool,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
 _READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
@@ -35,6 +39,7 @@ class ProjectSettings:
 
     defaults  the tables whose ``config`` is a pattern, with that pattern.
     models    the other tables, by their configuration.
+    inductive  the invariants that the gate checks.
     ledgers   the folder of the ledgers, in which no model may write.
     edited    the modules, or folders with them, whose translations may differ from their algorithms.
     """
@@ -60,6 +65,11 @@ class ProjectSettings:
             raise self._refuse("each model is a table that begins with [[models]]", "models")
         for model in tables:
             self._add(self._table("models", model))
+        self.inductive: list[InductiveRecord] = []
+        if not isinstance(questions := table.get("inductive", []), list):
+            raise self._refuse("each invariant is a table that begins with [[inductive]]", "inductive")
+        for question in questions:
+            self._add_inductive(self._table("inductive", question))
 
     def records(self, config: Path) -> Iterator[ModelRecord]:
         """The tables about a configuration below the settings' folder; the one that names it comes last."""
@@ -88,11 +98,8 @@ class ProjectSettings:
                     yield file
 
     def _add(self, table: Mapping[str, Any]) -> None:
+        self._require_keys("a model", table, _TYPES)
         for key, value in table.items():
-            if key not in _TYPES:
-                hints = did_you_mean(key, _TYPES) or (f"the settings are: {', '.join(_TYPES)}",)
-                raise self._refuse(f"a model has no setting {key}", key, *hints)
-            self._require(key, value, _TYPES[key])
             if key in ("properties", "expect_violation") and not (value and all(value)):
                 raise self._refuse(f"{key} names no check", key, "name one, or remove the setting")
         if not (name := table.get("config")):
@@ -115,6 +122,38 @@ class ProjectSettings:
             self.defaults.append((name.removeprefix("./"), record))
         elif self.models.setdefault(self._path(name), record) is not record:
             raise self._refuse(f"two models have the configuration {name}", name, "give each its own .cfg")
+
+    def _add_inductive(self, table: Mapping[str, Any]) -> None:
+        self._require_keys("[[inductive]]", table, _INDUCTIVE_TYPES)
+        if not (table.get("module") and table.get("invariants")):
+            raise self._refuse(
+                '[[inductive]] needs module = "Spec.tla" and invariants = ["Inv"]', "inductive"
+            )
+        model = ModelRecord(
+            config=self._path(table["config"]) if "config" in table else None,
+            constants=tuple(_constant(*entry) for entry in table.get("set", {}).items()),
+            init=table.get("init", ""),
+            next=table.get("next", ""),
+            cinit=table.get("cinit", ""),
+        )
+        record = InductiveRecord(
+            self._path(table["module"]),
+            tuple(table["invariants"]),
+            model,
+            assumed=tuple(table.get("assume", ())),
+            fixed_constants=table.get("fixed_constants", False),
+            name=table.get("name", ""),
+        )
+        if any((other.module, other.title) == (record.module, record.title) for other in self.inductive):
+            raise self._refuse(f"two tables check {record.title}", table["module"], "give each its own name")
+        self.inductive.append(record)
+
+    def _require_keys(self, owner: str, table: Mapping[str, Any], types: Mapping[str, type]) -> None:
+        for key, value in table.items():
+            if key not in types:
+                hints = did_you_mean(key, types) or (f"the settings are: {', '.join(types)}",)
+                raise self._refuse(f"{owner} has no setting {key}", key, *hints)
+            self._require(key, value, types[key])
 
     def _table(self, key: str, value: Any) -> dict[str, Any]:
         self._require(key, value, dict)

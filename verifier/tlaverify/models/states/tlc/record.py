@@ -95,6 +95,23 @@ class ModelRecord:
 NO_OVERRIDES: Final = ModelRecord()
 
 
+@dataclass(frozen=True, slots=True)
+class InductiveRecord:
+    """An ``[[inductive]]`` table of the settings: a question of ``verify inductive`` for the gate."""
+
+    module: Path
+    invariants: tuple[str, ...]
+    model: ModelRecord = NO_OVERRIDES
+    assumed: tuple[str, ...] = ()
+    fixed_constants: bool = False
+    name: str = ""
+
+    @property
+    def title(self) -> str:
+        """Unique among the tables about one module."""
+        return self.name or ", ".join(sorted(self.invariants))
+
+
 def environment_digest() -> str:
     """Identifies what ``IOEnv`` reads.  A model may compute a variable's name, so all of them count."""
     return hashlib.sha256(ascii(sorted(os.environ.items())).encode()).hexdigest()
