@@ -20,6 +20,7 @@ import sys
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from operator import sub
 from pathlib import Path
 from statistics import geometric_mean
@@ -96,7 +97,7 @@ def measure_share(module: Path, config: Path, address: str, seconds: int) -> Non
     from distributed import Client
 
     def start(cluster: str) -> Exploration:
-        resources = resources_of(1, 0, cluster)
+        resources = replace(resources_of(1, 0, cluster), trial_seconds=0)
         model = ConfiguredModel(Workspace(), config, (), resources, overrides=ModelRecord(deadlock=False))
         model.exploration.explore(_WARM_UP_STATES, parallel=True)
         return model.exploration

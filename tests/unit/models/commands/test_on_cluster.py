@@ -8,6 +8,8 @@ from typing import Any
 import pytest
 from dask_cluster import Cluster, running_scheduler
 
+from tlaverify.models.modelcheck import traversal
+from tlaverify.models.modelcheck.cluster import ClusterTrial
 from tlaverify.models.modelcheck.parcels import Parcels
 from tlaverify.solvers.schedule import cluster as pool
 
@@ -42,6 +44,12 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
         made.worker("--no-nanny")
         made.worker("--no-nanny")
         yield made
+
+
+@pytest.fixture(autouse=True)
+def no_trial(monkeypatch: pytest.MonkeyPatch) -> None:
+    """These models are too small for a cluster to pay."""
+    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: ClusterTrial(0))
 
 
 def run_both(folder: Folder, cluster: Cluster, flags: str = "", victims: Any = ()) -> tuple[str, str]:
@@ -105,3 +113,21 @@ def test_the_environment_of_a_worker_does_not_count(
     )
     assert folder.verify(f"{CHECK} --no-deadlock --cluster {cluster.address}") == 10
     assert "without the cluster" in folder.output
+
+
+@pytest.mark.parametrize(("speed", "is_left"), [(50, True), (200, False)])
+def test_only_a_slow_cluster_is_left(
+    folder: Folder, cluster: Cluster, monkeypatch: pytest.MonkeyPatch, speed: int, is_left: bool
+) -> None:
+    class Scripted(ClusterTrial):
+        """Each wave takes one period, whatever the clock says."""
+
+        def record(self, work: int, seconds: float) -> str:
+            return super().record(speed if self.is_remote else 100, 1)
+
+    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: Scripted(1))
+    folder.module("M", GRID, BASE + "CHECK_DEADLOCK FALSE")
+    assert folder.verify(f"{CHECK} --cluster {cluster.address}") == 0
+    assert "all 28561 states" in folder.output
+    assert ("50% of this machine's speed" in folder.output) == is_left
+    assert ("without the cluster" in folder.output) == is_left

@@ -22,6 +22,11 @@ from tlaverify.models.states.instance import Notes
 A = TypeVar("A")
 R = TypeVar("R")
 
+_LOCAL_PERIODS: Final = 5
+"""A shorter exploration would not repay the start of the cluster."""
+_REMOTE_PERIODS: Final = 2
+"""In the first one, the workers load the model and fill their caches."""
+
 
 class ChunkTask(NamedTuple):
     """A call of the method ``function`` of ``Waves``.
@@ -55,6 +60,40 @@ class RemoteModel:
     warn: Callable[[str], None]
 
 
+class ClusterTrial:
+    """Compares the speed of this machine with that of the cluster, which includes shipping (ADR 101).
+
+    Each side explores for some periods, and its last one counts.  No result depends on which side wins.
+    """
+
+    def __init__(self, period: float) -> None:
+        self._period: Final = period
+        self._speeds: Final[list[float]] = []
+        self._work, self._seconds = 0, 0.0
+
+    @property
+    def is_remote(self) -> bool:
+        """Whether the cluster's turn has come."""
+        return not self._period or len(self._speeds) >= _LOCAL_PERIODS
+
+    def record(self, work: int, seconds: float) -> str:
+        """Count a wave.  If the cluster loses the trial with it, return the reason."""
+        self._work += work
+        self._seconds += seconds
+        if not 0 < self._period <= self._seconds:
+            return ""
+        self._speeds.append(self._work / self._seconds)
+        self._work, self._seconds = 0, 0.0
+        if len(self._speeds) != _LOCAL_PERIODS + _REMOTE_PERIODS:
+            return ""
+        local, remote = self._speeds[_LOCAL_PERIODS - 1], self._speeds[-1]
+        if remote >= local:
+            return ""
+        return (
+            f"shipping the states does not pay: the cluster had {remote / local:.0%} of this machine's speed"
+        )
+
+
 class ClusterWorkers:
     """Stands in for ``WaveWorkers``.  ``pulse`` is called during each wait."""
 
@@ -75,7 +114,7 @@ class ClusterWorkers:
         except ValueError as problem:
             if not self._submitted:
                 raise
-            self._give_up(problem)
+            self.give_up(str(problem))
 
     def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
         """The cluster's workers run already."""
@@ -89,9 +128,9 @@ class ClusterWorkers:
         if cluster is not None:
             cluster.close()
 
-    def _give_up(self, problem: Exception) -> None:
+    def give_up(self, reason: str) -> None:
         self.is_usable = False
-        self._model.warn(str(problem))
+        self._model.warn(reason)
         self.close()
 
     def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
@@ -110,7 +149,7 @@ class ClusterWorkers:
                 priority = 0 if urgent else -self._submitted
                 self._futures[self._submitted] = self._cluster.submit(self._model.compute, tasks, priority)
             except ValueError as problem:
-                self._give_up(problem)
+                self.give_up(str(problem))
         return WorkBatch(function, chunks, self._submitted, in_order=True)
 
     def results(self, batch: WorkBatch[A, R]) -> list[R]:
@@ -119,7 +158,7 @@ class ClusterWorkers:
             try:
                 replies = self._cluster.gather(futures, self._pulse)
             except ValueError as problem:
-                self._give_up(problem)
+                self.give_up(str(problem))
         results = []
         for chunk, reply in zip(batch.chunks, replies, strict=True):
             if reply is None:

@@ -42,6 +42,7 @@ class Resources:
     cells_from    the number of evaluations after which an action or formula may be cached by cells.
     waves_from    the number of states from which many are expanded at once.
     workers_from  the number of states from which further processes help.
+    trial_seconds  the length of a period in the trial of a cluster; 0 to use the cluster without a trial.
     """
 
     jobs: int = 1
@@ -50,6 +51,7 @@ class Resources:
     waves_from: float = 2_000
     workers_from: float = 5_000
     cluster: Callable[[], Cluster] | None = None
+    trial_seconds: float = 2.0
 
 
 ONE_PROCESS: Final = Resources()

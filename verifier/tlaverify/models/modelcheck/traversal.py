@@ -5,6 +5,7 @@ As in TLC, a state that a constraint rejects is still checked, but is not explor
 
 from __future__ import annotations
 
+import time
 from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import islice
@@ -13,7 +14,7 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
-from tlaverify.models.modelcheck.cluster import ClusterWorkers, RemoteModel
+from tlaverify.models.modelcheck.cluster import ClusterTrial, ClusterWorkers, RemoteModel
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
@@ -59,6 +60,7 @@ class Traversal:
         self._cluster: Final = None if remote is None else ClusterWorkers(remote, space, workers.pulse)
         self._model, self._space, self._graph, self._checks = model, space, graph, checks
         self._workers, self._resources = workers, resources
+        self._trial: Final = ClusterTrial(resources.trial_seconds)
         self.walked = 0
         self.reads_run = False
         """Whether a term uses the level, a register or a statistic.  States are then visited as in TLC."""
@@ -146,7 +148,12 @@ class Traversal:
         started = self._graph.is_started
         room = min(room, queued if started else self._read_ahead(room))
         if room >= max(1, min(_MIN_WAVE, waves_from)):
+            begin = time.perf_counter()
             self._wave(room, limit, parallel)
+            if parallel and self.is_wide:
+                found = len(known) - count
+                expanded = queued + found - len(queue)
+                self._judge_cluster(found + expanded, time.perf_counter() - begin)
         elif started:
             self.end_waves()
             self._expand(goal)
@@ -156,6 +163,15 @@ class Traversal:
         if started:
             new = len(known) - count
             self._branching = max(1.0, new / max(1, queued + new - len(queue)))
+
+    def _judge_cluster(self, work: int, seconds: float) -> None:
+        if self._cluster is None or not self._cluster.is_usable:
+            return
+        was_remote = self._trial.is_remote
+        if reason := self._trial.record(work, seconds):
+            self._cluster.give_up(reason)
+        if reason or was_remote != self._trial.is_remote:
+            self.end_waves()
 
     def _read_ahead(self, count: int) -> int:
         """Try to have so many upcoming initial states.  Returns the number that waves may take."""
@@ -206,7 +222,8 @@ class Traversal:
             self.is_wide = True
             if self._cluster is not None:
                 self.end_waves()
-        waves = self._waves = self._waves or self.new_waves(self._agenda(), parallel and self.is_wide)
+        remotely = parallel and self.is_wide and self._trial.is_remote
+        waves = self._waves = self._waves or self.new_waves(self._agenda(), remotely)
         try:
             if not waves.advance(room, limit, self.jobs(parallel), self._upcoming):
                 self.end_waves()
