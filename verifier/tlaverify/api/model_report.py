@@ -11,6 +11,7 @@ from tlaverify.api.model_task import ModelTask
 from tlaverify.check.session.snapshot import warnings_of_all
 from tlaverify.check.session.transcript import CheckTable
 from tlaverify.check.session.translations import judge_staleness
+from tlaverify.language.semantics.readings import ONE_FIXED_VALUE
 from tlaverify.report.answers.explored import explored_table
 from tlaverify.report.answers.rows import model_rows
 
@@ -21,6 +22,8 @@ def report_model(result: ExploredModel, task: ModelTask, width: int) -> ModelRep
         table = explored_table(result.name, model.system, result.outcomes, width)
         of_text = map(judge_staleness, warnings_of_all(model.model.program))
         remarks = (*(d for d in of_text if d.severity != "error"), *model.warnings)
+    if task.symbolic_depth is not None:
+        remarks = tuple(d for d in remarks if not d.message.endswith(ONE_FIXED_VALUE))
     return ModelReport(
         table,
         tuple(_model_lines(result, table, task, width)),

@@ -101,3 +101,11 @@ def test_a_replacement_is_not_lost(folder: Folder, command: str, other: str) -> 
         folder, f"x' = Guess(0..2)\nOther == x' = {other}", "INIT Init NEXT Next CONSTANT Next <- Other"
     )
     assert folder.verify(f"{command} --inv Inv") in (4, 10, 11), folder.output
+
+
+@pytest.mark.parametrize(
+    "flags", ["", "--write", "--fixed-constants --lemma 'Guess({1, 2}) = Guess({1, 2})'"]
+)
+def test_a_choice_is_never_taken_for_one_value(folder: Folder, flags: str) -> None:
+    write_step(folder, "x' = Guess(0..2)")
+    assert folder.verify(f"inductive M.tla --inv Inv {flags}") == 11, folder.output

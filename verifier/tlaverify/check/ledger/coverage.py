@@ -123,7 +123,7 @@ class CheckOutcome:
         if self.must_fail and decision.status is Status.VIOLATED and not decision.contradictory:
             return "violated as expected"
         if decision.status in (Status.SAMPLED, Status.BOUNDED) and not self.must_fail:
-            return decision.status.value
+            return str(decision.status.value)
         if decision.passed:
             return "proved" if decision.covered else "tested"
         return "violated" if decision.status is Status.VIOLATED else "unfinished"

@@ -25,7 +25,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level, Term
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
-from tlaverify.language.semantics.readings import FREE_CHOICE
+from tlaverify.language.semantics.readings import FREE_CHOICE, ONE_FIXED_VALUE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.modelcheck.warnings import stub_problem
@@ -61,6 +61,8 @@ def read_candidate(
     system, additions = context.assume_model()
     require_new_names(question.lemmas, system.module, workspace)
     _require_predicates(question, system, additions.hints)
+    if stub := stub_problem([*additions.hints, *system.assumed], system.definitions):
+        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
     names = (name or f"Lemma{number}" for number, (name, _) in enumerate(lemmas, 1))
     return context, [*invariants, *zip(names, additions.hints, strict=True)]
 
@@ -79,7 +81,8 @@ def _with_free_choices(subject: Subject) -> Subject:
     if model is not None and model.replaces_temporal(system.specification):
         return subject
     system, generated = hoist_free_choices(system, subject.program, kept)
-    return replace(subject, system=system, generated=generated)
+    warnings = tuple(d for d in subject.warnings if not d.message.endswith(ONE_FIXED_VALUE))
+    return replace(subject, system=system, generated=generated, warnings=warnings)
 
 
 def _require_new_module(file: Path | None, subject: Subject) -> None:

@@ -58,7 +58,7 @@ def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
     return tuple(
         Diagnostic(
             "two-readings",
-            f"{s.name} is one fixed value here; Apalache chooses another one each time",
+            f"{s.name} {ONE_FIXED_VALUE}",
             (Annotation(d.place),),
             severity="warning",
             notes=("what is proved holds for one choice",),
@@ -92,5 +92,6 @@ def is_project_copy(symbol: Symbol) -> bool:
     return original_name(symbol)[0].endswith(" (file)")
 
 
+ONE_FIXED_VALUE: Final = "is one fixed value here; Apalache chooses another one each time"
 FREE_CHOICE: Final = "write \\E x \\in S : ... x ... for a free choice"
 _GUESSES: Final = (("Apalache", "Guess"), ("Apalache", "Gen"), ("Option", "OptionGuess"))
