@@ -109,3 +109,9 @@ def test_a_replacement_is_not_lost(folder: Folder, command: str, other: str) -> 
 def test_a_choice_is_never_taken_for_one_value(folder: Folder, flags: str) -> None:
     write_step(folder, "x' = Guess(0..2)")
     assert folder.verify(f"inductive M.tla --inv Inv {flags}") == 11, folder.output
+
+
+def test_a_trace_through_nested_powersets_is_replayed(folder: Folder) -> None:
+    start = r"Init == \E A, B \in SUBSET (1..12) : x = <<A, B>>"
+    folder.module("M", f"VARIABLE x\n{start}\nNext == x' = x\nInv == x # <<1..12, 2..12>>")
+    assert folder.verify(f"{CHECK} --inv Inv --depth 0") == 10, folder.output
