@@ -251,3 +251,21 @@ async def test_check_explores_the_models(installed, project) -> None:
             assert (checked["exit"], checked["model_checks"][0]["status"]) == (10, "violated")
         assert (await call(client, "check", "violated/Lock.tla", only="proofs"))["exit"] == 0
         assert (await call(client, "audit", "violated/Lock.tla"))["exit"] == 0
+
+
+@pytest.mark.slow
+async def test_the_arguments_for_apalache(installed, project) -> None:
+    text = """---- MODULE Jump ----
+CONSTANT N
+VARIABLE x
+ConstInit == N = 1
+Start == x = 0
+Step == x' = N
+Inv == x = 0
+===="""
+    given = {"text": text, "init": "Start", "next": "Step", "cinit": "ConstInit"}
+    async with serving(installed, project) as client:
+        for depth, code in ((0, 0), (1, 10)):
+            found = await call(client, "check", "Jump.tla", properties=["Inv"], symbolic_depth=depth, **given)
+            assert found["exit"] == code, found
+        assert (await call(client, "try_invariant", "Jump.tla", invariants=["Inv"], **given))["exit"] == 10
