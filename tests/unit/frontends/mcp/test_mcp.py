@@ -263,9 +263,11 @@ Start == x = 0
 Step == x' = N
 Inv == x = 0
 ===="""
-    given = {"text": text, "init": "Start", "next": "Step", "cinit": "ConstInit"}
+    given: dict[str, Any] = {"text": text, "init": "Start", "next": "Step", "cinit": "ConstInit"}
     async with serving(installed, project) as client:
         for depth, code in ((0, 0), (1, 10)):
             found = await call(client, "check", "Jump.tla", properties=["Inv"], symbolic_depth=depth, **given)
             assert found["exit"] == code, found
         assert (await call(client, "try_invariant", "Jump.tla", invariants=["Inv"], **given))["exit"] == 10
+        given["assume"] = [given.pop("cinit")]
+        assert (await call(client, "infer", "Jump.tla", properties=["Inv"], **given))["exit"] == 10

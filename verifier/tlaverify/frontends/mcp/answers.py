@@ -19,7 +19,14 @@ _LISTS: Final = {
     "--property": "properties", "--hint": "hints", "--assume": "assume", "--invariant": "invariants",
     "--lemma": "lemmas",
 }  # fmt: skip
-_VALUES: Final = {"--spec": "specification", "--types": "types", "--config": "configuration"}
+_VALUES: Final = {
+    "--spec": "specification",
+    "--types": "types",
+    "--config": "configuration",
+    "--init": "init",
+    "--next": "next",
+    "--cinit": "cinit",
+}
 _MENTION: Final = re.compile(rf"\bverify ({'|'.join(_TOOLS)})\b")
 _SAVE: Final = "call the tool again with verbose = true, and save the text of the proof"
 

@@ -162,7 +162,9 @@ def _infer(
     module: Module, job: api.Job, folder: ServedFolder, properties: list[str], **rest: Any
 ) -> Document:
     from tlaverify.api.documents.infer import infer_document
+    from tlaverify.models.states.tlc.record import ModelRecord
 
+    rest["overrides"] = ModelRecord(init=rest.pop("init", ""), next=rest.pop("next", ""))
     return infer_document(api.infer(module, *properties, max_states=folder.max_states, job=job, **rest))
 
 

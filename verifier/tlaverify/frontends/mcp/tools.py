@@ -189,6 +189,8 @@ class _Tools:
         assume: Assumed = (),
         specification: Named = "",
         types: Named = "",
+        init: Named = "",
+        next: Named = "",
         configuration: Configuration = None,
         text: Text = None,
         verbose: Verbose = False,
@@ -209,6 +211,8 @@ class _Tools:
             assume=assume,
             specification=specification,
             types=types,
+            init=init,
+            next=next,
             configuration=configuration,
             verbose=verbose,
         )
