@@ -10,6 +10,7 @@ from pathlib import Path
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import (
@@ -23,16 +24,18 @@ from tlaverify.induction.table.lemmas import is_keyword, require_new_names, spli
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
 from tlaverify.induction.written.proof_file import ProofFile, is_proof_file, read_proof_file
+from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
-from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Level, Term, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.readings import FREE_CHOICE, ONE_FIXED_VALUE
+from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax.source import read_source
 from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import all_conjuncts
 
 
 def read_candidate(
@@ -45,7 +48,11 @@ def read_candidate(
     subject = open_subject(question, workspace, options.roots)
     invariants = _list_invariants(question, subject)
     subject = with_own_init(subject, [formula for _, formula in invariants], bool(question.specification))
-    refuse_free_choices(subject)
+    if options.fixed_constants:
+        subject = _with_free_choices(subject)
+    refuse_free_choices(
+        subject, HOISTING_HINT if options.fixed_constants else "--fixed-constants tries all choices"
+    )
     _require_new_module(options.proof_file, subject)
     context = QuestionContext(
         question,
@@ -60,8 +67,28 @@ def read_candidate(
     system, additions = context.assume_model()
     require_new_names(question.lemmas, system.module, workspace)
     _require_predicates(question, system, additions.hints)
+    if stub := stub_problem([*additions.hints, *system.assumed], system.definitions):
+        raise error_at("free-choice", stub, system.place, hints=(FREE_CHOICE,))
     names = (name or f"Lemma{number}" for number, (name, _) in enumerate(lemmas, 1))
     return context, [*invariants, *zip(names, additions.hints, strict=True)]
+
+
+def _with_free_choices(subject: Subject) -> Subject:
+    """Hoist Gen and Guess.  Raises DiagnosticError if a replacement in the model has one."""
+    system, model = subject.system, subject.model
+    replaced = set()
+    if model is not None:
+        replaced = {name.rpartition("!")[2] for name in model.configuration.lines}
+        entries = map(model.module.scope.lookup, model.configuration.replaced.values())
+        others = [eta(entry.definition.symbol) for entry in entries if isinstance(entry, Defined)]
+        if stub := stub_problem(others, model.module.definitions):
+            raise error_at("free-choice", stub, model.place, hints=(FREE_CHOICE,))
+    kept = {s: own for s, own in system.definitions.items() if s.name.rpartition("!")[2] not in replaced}
+    if model is not None and model.replaces_temporal(system.specification):
+        return subject
+    system, generated = hoist_free_choices(system, subject.program, kept)
+    warnings = tuple(d for d in subject.warnings if not d.message.endswith(ONE_FIXED_VALUE))
+    return replace(subject, system=system, generated=generated, warnings=warnings)
 
 
 def _require_new_module(file: Path | None, subject: Subject) -> None:
@@ -108,20 +135,6 @@ def _require_predicates(question: Question, system: TransitionSystem, lemmas: Se
             hint = "a lemma has no primes and no temporal operators"
             message = f"--lemma {text}: this is not a state predicate"
             raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
-
-
-def list_initialisers(system: TransitionSystem) -> tuple[str, ...]:
-    """The predicates such as ``ConstInit == N = 3``, unless one of them is assumed."""
-    constants = {ref(constant) for constant in system.constants if not constant.arity}
-    found = []
-    for symbol, definition in system.own.items():
-        if symbol.arity or symbol.level is not Level.CONSTANT or "init" not in symbol.name.lower():
-            continue
-        parts = all_conjuncts(definition.body, system.own)
-        if any(is_builtin_of(part, ("=", "\\in")) and part.args[0] in constants for part in parts):
-            found.append(symbol)
-    assumed = symbols_in(conjunction(system.assumed), system.own)
-    return () if assumed.keys() & found else tuple(symbol.name for symbol in found)
 
 
 def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]]) -> dict[str, Term]:

@@ -38,13 +38,7 @@ from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
-from tlaverify.induction.table.reading import (
-    list_initialisers,
-    list_left_out,
-    list_properties,
-    read_candidate,
-    read_last_proof,
-)
+from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
 from tlaverify.induction.table.start import list_generated, starts_from_candidate
 from tlaverify.induction.table.table import (
@@ -63,12 +57,14 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
+from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
+from tlaverify.models.systems.initialisers import list_initialisers
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -317,6 +313,7 @@ class _Run:
                 scope.specification, scope.print_operand(self._candidate.formula), definitions
             ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            assumed_digests=tuple(statement_digest(f, self._system.definitions.get) for _, f in assumptions),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             added_types=self._candidate.added,
             constants=self._fixed.decider.constants,
@@ -324,7 +321,7 @@ class _Run:
             is_answered=is_answered,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),
-            initialisers=list_initialisers(self._system),
+            initialisers=() if subject.initialiser else list_initialisers(self._system),
             unsaid=tuple(map(self._show, unsaid)),
             proof=self._write_file() if is_proved and is_answered and not in_model.violated else None,
             objection=self._objection,
