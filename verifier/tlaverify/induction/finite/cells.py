@@ -18,11 +18,10 @@ from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
 from tlaverify.encodings.finite.symbolic import ALWAYS, Ternary, or_undefined
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
 from tlaverify.induction.finite.states import make_state
 from tlaverify.kernel.term import Term, builtin, conjunction
-from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.circuits import CircuitSolver
 from tlaverify.solvers.minimal import bisect
@@ -306,6 +305,6 @@ def find_flaw(task: CellsTask, column: ColumnTask, name: str, step: ConfirmedSte
     goal = task.invariant[name] if column.number == 0 else builtin("'", task.invariant[name])
     assumed = [] if column.number == 0 else task.invariant.values()
     for formula in (column.formula, builtin("~", goal), *assumed):
-        if (value := truth(formula, meaning)) is not True:
+        if (value := evaluate_claim(formula, meaning)) is not True:
             return value.reason if isinstance(value, Undefined) else "it needs another choice or witness"
     return ""

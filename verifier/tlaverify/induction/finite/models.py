@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from enum import Enum, auto
 from typing import Final, TypeVar
 
@@ -12,8 +13,22 @@ from tlaverify.encodings.finite.numbers import is_between
 from tlaverify.encodings.finite.quantifiers import list_refinements
 from tlaverify.encodings.finite.step import SymbolicState
 from tlaverify.encodings.finite.symbolic import SymbolicInt, decode
-from tlaverify.kernel.term import Symbol
-from tlaverify.models.evaluate.values import Value
+from tlaverify.kernel.binders import exists, fresh, open_bind
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.circuits import CircuitSolver
 
 T = TypeVar("T")
@@ -90,3 +105,26 @@ class ModelSearch:
 
 def decode_state(state: SymbolicState, model: Assignment) -> dict[Symbol, Value]:
     return {variable: decode(value, model) for variable, value in state.items()}
+
+
+def evaluate_claim(claim: Term, meaning: Interpretation) -> bool | Undefined:
+    """The evaluator may run out of steps in nested powersets, so it first tries only the solver's subsets."""
+    subsets = fresh("subsets")
+
+    def narrow(formula: Term) -> Term:
+        """The result implies the formula."""
+        head = unfold_head(formula, meaning.definitions)
+        if is_builtin_of(head, ("/\\", "\\/")):
+            return builtin(head.op.name, *map(narrow, head.args))
+        if not isinstance(head, Bind) or head.binder is not Binder.EXISTS:
+            return formula
+        bounds, body = open_bind(head)
+        large = {b.symbol: b.domain for b in bounds if is_builtin(b.domain, "SUBSET")}
+        tests = [builtin("\\in", ref(symbol), domain) for symbol, domain in large.items()]
+        narrower = (Bound(b.symbol, ref(subsets)) if b.symbol in large else b for b in bounds)
+        return exists(narrower, conjunction([*tests, narrow(body)]))
+
+    found = frozenset(witness for witness in meaning.witnesses if isinstance(witness, frozenset))
+    if found and truth(narrow(claim), replace(meaning, bound={subsets: found})) is True:
+        return True
+    return truth(claim, meaning)

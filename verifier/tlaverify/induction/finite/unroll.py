@@ -25,23 +25,10 @@ from tlaverify.encodings.finite.symbolic import (
     Ternary,
     split,
 )
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
-from tlaverify.kernel.binders import exists, fresh, open_bind
-from tlaverify.kernel.term import (
-    Bind,
-    Binder,
-    Bound,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
-from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
-from tlaverify.models.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,32 +166,11 @@ class _Unrolling:
         states = tuple(decode_state(state, model) for state in self._states)
         claims = [(task.init, states[0], states[0]), *((task.next, *pair) for pair in pairwise(states))]
         claims.append((builtin("~", formula), states[-2 if name in task.steps else -1], states[-1]))
-        if all(_is_confirmed(claim, task.system.interpret(s, t, witnesses)) for claim, s, t in claims):
+        if all(
+            (evaluate_claim(claim, task.system.interpret(s, t, witnesses)) is True) for claim, s, t in claims
+        ):
             return ShortestViolation(name, states, witnesses)
         return None
-
-
-def _is_confirmed(claim: Term, meaning: Interpretation) -> bool:
-    """The evaluator may run out of steps in nested powersets, so it first tries only the solver's subsets."""
-    subsets = fresh("subsets")
-
-    def narrow(formula: Term) -> Term:
-        """The result implies the formula."""
-        head = unfold_head(formula, meaning.definitions)
-        if is_builtin_of(head, ("/\\", "\\/")):
-            return builtin(head.op.name, *map(narrow, head.args))
-        if not isinstance(head, Bind) or head.binder is not Binder.EXISTS:
-            return formula
-        bounds, body = open_bind(head)
-        large = {b.symbol: b.domain for b in bounds if is_builtin(b.domain, "SUBSET")}
-        tests = [builtin("\\in", ref(symbol), domain) for symbol, domain in large.items()]
-        narrower = (Bound(b.symbol, ref(subsets)) if b.symbol in large else b for b in bounds)
-        return exists(narrower, conjunction([*tests, narrow(body)]))
-
-    found = frozenset(witness for witness in meaning.witnesses if isinstance(witness, frozenset))
-    if found and truth(narrow(claim), replace(meaning, bound={subsets: found})) is True:
-        return True
-    return truth(claim, meaning) is True
 
 
 def _is_defined(circuit: Circuit, value: Symbolic) -> Lit:

@@ -239,7 +239,7 @@ class UserTheorems:
         rest = implication(tuple(part for part, found in matches.items() if not all(found)), formula)
         shown = (part.args[0] if is_builtin(part, "'") else part for part in conjuncts(formula))
         goals = deduplicate(row for part in shown for row in self._match_rows(part, opened))
-        yield _Theorem(name, level, rows, forall(bounds, rest), goals, deduplicate(opened))
+        yield _Theorem(name, level, rows, rest=forall(bounds, rest), goals=goals, opened=deduplicate(opened))
 
     def _match_rows(self, formula: Term, opened: list[str]) -> list[str]:
         """The row of each conjunct, or an empty name.  The definitions that show this join ``opened``."""

@@ -196,7 +196,7 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.INDUCTIVE:
         return NextStep("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.HOLDS:
-        return NextStep("prove it for all constants", command(replace(table, only_model=False)))
+        return NextStep("go on to a proof", command(replace(table, only_model=False)))
     if (
         table.initialisers
         and not table.constants.is_given
