@@ -37,7 +37,7 @@ _FEW_CELLS: Final = 36
 _FEW_PREMISES: Final = 5
 """A cell that needs more conjuncts takes seconds if its numbers are not cut."""
 _WASTE_PER_ROW: Final = 2.0
-_MAX_WASTE: Final = 10.0
+_MAX_WASTE: Final = 8.0
 """The nominal seconds for failures in one of the ladder's costly rows, and in all of them."""
 
 
@@ -328,7 +328,9 @@ class PremiseSearch:
     def _suggest(self, key: CellKey, names: Sequence[str], are_selected: bool = True) -> CellPlan:
         premises = self._list_premises(key, names)
         facts = self.builder.sizes.choose_first(key, premises, are_selected)
-        return CellPlan(premises, facts=facts, quorums=self._has_quorums)
+        # Finding out which assumptions a cell needs doubles the cost of each failure.
+        assumptions = self._list_harmless_assumptions() if self.is_large else frozenset()
+        return CellPlan(premises, assumptions=assumptions, facts=facts, quorums=self._has_quorums)
 
     def _suggest_all(self, key: CellKey) -> CellPlan:
         plan = self._suggest(key, self._all, are_selected=False)

@@ -77,6 +77,8 @@ _SEARCHED_STATES: Final = 5_000
 
 They take about as long as a small table.
 """
+_FEW_STATES: Final = 1_000
+"""The same if no cell has a counterexample for the fixed constants."""
 _FORMULA_WIDTH: Final = 88
 """A formula is printed with an indentation, and should still fit into 100 columns."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
@@ -258,11 +260,12 @@ class _Run:
 
     def _explore(self, names: Set[str]) -> None:
         conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})
+        seems_true = all(map(self._fixed.is_unrefuted, self._graph.list_open_cells()))
         find_violations(
             self._context,
             self._options.fixed_constants or self._fixed.is_refuted_in_model,
             [Check(CheckKind.INVARIANT, conjunct.name, conjunct.formula) for conjunct in conjuncts],
-            self._options.max_states or _SEARCHED_STATES,
+            self._options.max_states or (_FEW_STATES if seems_true else _SEARCHED_STATES),
             lambda answer: self._violated.update({answer.check.name: answer}),
         )
 
