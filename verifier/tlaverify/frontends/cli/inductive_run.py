@@ -17,7 +17,7 @@ from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
-from tlaverify.frontends.cli.traces import check_module_file
+from tlaverify.frontends.cli.traces import check_module_name
 from tlaverify.induction.table.table import Cell, LiveCells
 from tlaverify.induction.written.target import ProofTarget
 from tlaverify.report.document import Document, to_json
@@ -124,7 +124,7 @@ def _checked_files(
             )
     if target is not None and target.is_dir():
         target = (file.parent if target == Path() else target) / f"{file.stem}Inductive.tla"
-    check_module_file(target, "--write")
+    check_module_name(target, "--write")
     return file, target
 
 

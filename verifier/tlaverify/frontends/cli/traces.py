@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.module_files import require_generated, write_generated
+from tlaverify.check.session.usage import UsageProblem
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.trace_tlc import TlcModule
@@ -16,20 +17,23 @@ if TYPE_CHECKING:
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 
 
+def check_module_name(path: Path | None, flag: str) -> None:
+    """Raise UsageProblem unless a module can have the name of this file."""
+    if path is not None and (path.suffix != ".tla" or not _MODULE_NAME.match(path.stem)):
+        raise UsageProblem(
+            f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
+        )
+
+
 def check_module_file(path: Path | None, flag: str) -> None:
     """Check that a module can be written to this path, before a long search begins.
 
     Raises UsageProblem for an invalid module name, and if the module or its configuration would replace a
     file that this program did not write.
     """
-    from tlaverify.frontends.cli.config import UsageProblem
-
     if path is None:
         return
-    if path.suffix != ".tla" or not _MODULE_NAME.match(path.stem):
-        raise UsageProblem(
-            f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
-        )
+    check_module_name(path, flag)
     for file in (path, path.with_suffix(".cfg")) if flag == "--tla" else (path,):
         require_generated(file)
 

@@ -37,7 +37,8 @@ def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
 def _read_last_theorem(text: str) -> str:
     """The theorem about the whole invariant.  Those about its properties may follow it."""
     theorems = {name: " ".join(statement.split()) for name, statement in _THEOREM.findall(text)}
-    return theorems.get(THEOREMS[-1]) or ["", *theorems.values()][-1]
+    whole = (statement for name, statement in theorems.items() if name.rstrip("0123456789") == THEOREMS[-1])
+    return ["", *theorems.values(), *whole][-1]
 
 
 def _read_conjuncts(text: str) -> dict[str, str]:
