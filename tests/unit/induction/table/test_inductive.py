@@ -23,7 +23,6 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
-from tlaverify.induction.table.table import CellStatus
 from tlaverify.report.schemas import read_schema
 
 ROOT = Path(__file__).parents[4]
@@ -145,7 +144,7 @@ def test_false_twins_fail_although_the_cache_has_the_proof(
     edit("Lock.tla", old, new)
     found = asked(capsys, *words, "--write")
     assert found["exit"] == 10 and open_cells(found)[broken] == "counterexample"
-    assert found["proof"] is None and not Path("LockInductive.tla").exists()
+    assert found["proof"] is None and run(["check", found["written"], "--jobs", "1"]) in (10, 11)
 
 
 def test_a_conjunct_that_rests_on_a_false_one_is_marked_too(capsys: Capture) -> None:
@@ -268,13 +267,10 @@ Once == \A a, b \in Workers : a # b /\ job[a] # None => job[a] # job[b]
     assert before["None"] not in before["Workers"]["#set"] + before["Jobs"]["#set"]
 
 
-def test_missing_types_are_named_and_the_next_step_adds_them(capsys: Capture) -> None:
-    found = asked(capsys, "Lock.tla", "--invariant", "Mutex", "--lemma", HELD, "--budget", "0.2")
-    assert found["exit"] == 11 and found["untyped"] == ["pc", "locked"]
-    assert all(
-        cells(found)[key]["reason"] or cells(found)[key]["counterexample"] for key in open_cells(found)
-    )
-    assert asked(capsys, *shlex.split(found["next"][0]["command"])[2:])["exit"] == 0
+def test_missing_types_are_added_as_a_row(capsys: Capture) -> None:
+    found = asked(capsys, "Lock.tla", "--invariant", "Mutex", "--lemma", HELD, "--write")
+    assert found["exit"] == 0 and found["added_types"] == found["conjuncts"][0]["name"] == "Types"
+    assert not found["untyped"] and run(["check", found["written"], "--jobs", "1"]) == 0
 
 
 @pytest.mark.slow
@@ -306,7 +302,7 @@ def test_a_searched_proof_cannot_rest_on_something_open(fact: str, open_: list[s
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
         table = check_candidate(question, prover, faulty, Workspace())
-    assert [cell.conjunct for cell in table.select_cells(CellStatus.UNKNOWN)] == open_
+    assert [cell.conjunct for cell in table.cells if cell.is_open] == open_
     assert table.proof is None and objection in table.objection
 
 
@@ -468,7 +464,9 @@ Inv == TypeOK /\ Owns /\ Inside /\ One /\ Few
 def test_a_large_table_has_one_step_for_each_easy_action(capsys: Capture) -> None:
     found = asked(capsys, *stages("owner = {}"), "--write")
     assert found["exit"] == 0 and len(cells(found)) == 45
-    assert "UNCHANGED <<pc, owner>> => IndInv'" in found["proof"] and "One' => Few'" in found["proof"]
+    assert (
+        r"=> (TypeOK /\ Owns /\ Inside /\ One /\ Few)'" in found["proof"] and "One' => Few'" in found["proof"]
+    )
     assert run(["check", found["written"], "--jobs", "1", "--no-cache"]) == 0
 
 

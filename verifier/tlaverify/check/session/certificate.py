@@ -12,7 +12,7 @@ search nor that text is trusted.  The theorem answers the question if
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeAlias
 
@@ -90,10 +90,19 @@ def mismatch(asked: Conjecture, module: ModuleInfo, statement: Term | Sequent) -
 
 
 def certify_module(
-    asked: Conjecture, proof: Snapshot, results: Sequence[Result], prover: Prover, name: str = ""
+    asked: Conjecture,
+    proof: Snapshot,
+    results: Sequence[Result],
+    prover: Prover,
+    *,
+    name: str = "",
+    granted: Container[str] = (),
 ) -> Certificate:
-    """Check the named or else the last theorem of a generated module, given all its ``results`` in order."""
-    obligations = [o for theorem in proof.theorems.values() for o in theorem.obligations]
+    """Check the named or else the last theorem of a generated module, given all its ``results`` in order.
+
+    granted  the ids of its lemmas that the caller has decided in another way.  They have no results.
+    """
+    obligations = [o for t in proof.theorems.values() if t.id not in granted for o in t.obligations]
     proved = [r.id for r in results if r.proved]
     if proof.program is None or not obligations or proved != [o.id for o in obligations]:
         return Certificate("a step of the proof is not proved")

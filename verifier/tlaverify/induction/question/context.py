@@ -105,25 +105,19 @@ class QuestionContext:
         proof: Snapshot,
         results: Sequence[Result],
         *,
-        omitted: Container[str] = (),
+        granted: Container[str] = (),
         theorem: str = "",
     ) -> str | None:
         """Why the proof does not show ``Spec => claim`` under the assumptions; None if it does.
 
         Every search for a property of the specification ends here.  No other code may call it proved.
 
-        omitted  the lemmas of the proof's own module that are decided in another way.
+        granted  the ids of the proof's lemmas that hold for all constants that the assumptions allow.
         theorem  the name of the theorem that states the claim, unless it is the last.
         """
         system = self.subject.system
         asked = Conjecture(system.module, builtin("=>", system.specification, claim), tuple(assumed))
-        certificate = certify_module(asked, proof, results, self.prover, theorem)
-        unproved = {
-            cited: state
-            for cited, state in certificate.unproved.items()
-            if cited.name not in omitted or Path(cited.place.path).resolve() != self.trials.path.resolve()
-        }
-        return replace(certificate, unproved=unproved).objection
+        return certify_module(asked, proof, results, self.prover, name=theorem, granted=granted).objection
 
     @cached_property
     def _goals(self) -> tuple[SafetyGoal, ...]:

@@ -57,14 +57,14 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped-choices", Depth.BRIEF, attempts.encode_choices_without_types),
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
+    # The user's theorems have the ideas that solvers lack.
+    Sweep("theorems", PremiseSearch.cite_theorems),
     # A large circuit takes seconds, but less than the attempts below.
     Sweep("hard-cells", PremiseSearch.decide_hard_cells),
     # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
     Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
     # A cell that holds for the constants is probably true, and a large table has slow scopes.
     Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
-    # The user's theorems have the ideas that solvers lack.
-    Sweep("theorems", PremiseSearch.cite_theorems),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
     Sweep("first-scope", PremiseSearch.refine_in_first_scope),
     # A cell that is still open may need an empty set, or a third element or number.

@@ -14,7 +14,7 @@ from functools import cached_property
 from itertools import chain
 from typing import Final
 
-from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.graph.attempts import LONGER, MOST_PASSES, UNTYPED, Depth
 from tlaverify.induction.graph.builder import CellBuilder
@@ -112,7 +112,8 @@ class PremiseSearch:
     def skip_unrefuted(self) -> None:
         self._skip_answered()
         if self.fixed.refuted:
-            self.skipped.update(filter(self.fixed.is_unrefuted, self.keys))
+            # A cell with an undefined value may well be false, for example if a variable gets no next value.
+            self.skipped.update(key for key, answer in self.fixed.answers.items() if not answer.reason)
 
     def skip_after_counterexample(self) -> None:
         if self.fixed.refuted:
@@ -184,16 +185,17 @@ class PremiseSearch:
                 )
 
     def cite_stated_cells(self) -> None:
-        self._try_in_turn(self.theorems.list_direct_plans, FIRST_PASSES)
+        self._try_in_turn(self.theorems.list_direct_plans)
 
     def cite_theorems(self) -> None:
-        self._try_in_turn(self.theorems.list_plans, LONGER)
+        if not self.fixed.refuted:
+            self._try_in_turn(self.theorems.list_plans)
 
-    def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]], effort: Effort) -> None:
+    def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
         """Each cell may rest on those that were proved before it."""
         for key in self.list_open():
             for plan in suggest(key):
-                self._try_plans(Depth.GLANCE, {key: replace(plan, effort=effort)})
+                self._try_plans(Depth.GLANCE, {key: replace(plan, effort=plan.effort or FIRST_PASSES)})
                 if key in self._graph.proved:
                     break
 

@@ -19,7 +19,7 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.induction.graph.prover import UNREADABLE
-from tlaverify.induction.graph.trials import explain_failure, list_obligations
+from tlaverify.induction.graph.trials import explain_failure
 from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.missing_assumptions import guess_assumptions
 from tlaverify.induction.premises.shapes import list_typed
@@ -192,7 +192,7 @@ class _Run:
         search = CounterexampleSearch(
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
-        self._fixed = FixedCells(decider, invariant, search, self._on_ask, self._on_refuted)
+        self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
         self.cells = PremiseSearch(
@@ -352,6 +352,9 @@ class _Run:
 
     def _on_ask(self) -> None:
         self._asked += 1
+        self._show_progress()
+
+    def _show_progress(self) -> None:
         rows: LiveCells = {}
         for key in self._view.keys:
             rows.setdefault(key.conjunct, []).append(self._view.find_status(key))
@@ -393,16 +396,21 @@ class _Run:
     def _check_proof(self) -> tuple[str, float]:
         """An objection to the proof, if there is one, and the nominal seconds of its hardest step."""
         text = self._module.write_needed(self._list_omitted()).text()
-        holding = [self._view.lemmas[key] for key in self._view.keys if self._fixed.suffices(key)]
+        omitted = self._list_omitted().items()
+        granted = [
+            f"{self._builder.outline.name}!{name}" for key, name in omitted if self._fixed.suffices(key)
+        ]
         snapshot = self._trials.read(text)
-        results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
+        results = self._trials.check(
+            [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations], ALL_PASSES
+        )
         claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
             *(f"{r.step} is not proved: {explain_failure(r)}" for r in results if not r.proved),
             self._context.find_objection(
-                claim, self._list_assumed(), snapshot, results, omitted=holding, theorem=self._builder.safe
+                claim, self._list_assumed(), snapshot, results, granted=granted, theorem=self._builder.safe
             )
             or "",
         )

@@ -17,6 +17,7 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.certificate import audit_citations
 from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.decider import CellDecision
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.builder import CellBuilder
@@ -98,8 +99,8 @@ class UserTheorems:
             now, after = ([t for t in of_state if t.name + mark in chosen] for mark in ("", "'"))
             if primed or now or after:
                 few = replace(plan, premises=tuple(premises), primed=tuple(primed))
-                for more in ([], others):
-                    yield self._cite(key, few, [*now, *more], after)
+                yield replace(self._cite(key, few, now, after), effort=ALL_PASSES)
+                yield self._cite(key, few, [*now, *others], after)
         if near:
             yield self._cite(key, plan, others, [])
             yield self._cite(key, plan, [*of_state, *others], in_next)
@@ -123,7 +124,7 @@ class UserTheorems:
     ) -> Container[str]:
         """A minimal unsat core for fixed constants.  Conjuncts are dropped first, and theorems last."""
         fixed = self._fixed
-        if not now or not fixed.is_unrefuted(key):
+        if not now:
             return ()
         # A theorem with parameters would need an instance for each combination of them.
         stated, primed = (

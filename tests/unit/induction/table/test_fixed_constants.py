@@ -1,0 +1,167 @@
+"""Cells that are decided for fixed constants: the three results, the exit codes, and their false twins."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from dask_cluster import running_scheduler
+
+Ask = Callable[[str], Any]
+
+
+def edit(name: str, old: str, new: str) -> None:
+    text = Path(name).read_text(encoding="utf-8")
+    assert old in text
+    Path(name).write_text(text.replace(old, new, 1), encoding="utf-8")
+
+
+def write(text: str, configuration: str = "") -> str:
+    head = "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets\nVARIABLE x"
+    Path("M.tla").write_text(f"{head}\n{text}\n====\n", encoding="utf-8")
+    if configuration:
+        Path("M.cfg").write_text(f"INIT Init NEXT Next CONSTANT {configuration}", encoding="utf-8")
+    return "M.tla -p Inv"
+
+
+@pytest.mark.parametrize(
+    ("module", "file", "old", "new"),
+    [
+        ("PairOfTwo", "PairOfTwo.tla", "<- 2", "<- 3"),
+        ("Turnstile", "Turnstile.cfg", "FALSE", "TRUE"),
+        ("Spool", "Spool.tla", "jobs, issued + 1", "jobs, issued"),
+        ("Inbox", "Inbox.tla", r"Weak /\ Past", "Weak"),
+        ("SealSeven", "Seal.tla", "t)) >= Need\n     ", "t)) >= Need - 1\n     "),
+        ("Bids", "Bids.tla", r"<<b, l>> \notin done", "TRUE"),
+        ("Purses", "Purses.tla", "Total = minted", "Total <= 900"),
+    ],
+)
+def test_an_inductive_invariant_and_its_false_twin(
+    ask: Ask, module: str, file: str, old: str, new: str
+) -> None:
+    assert ask(f"{module}.tla -p IndInv")["exit"] == 0
+    edit(file, old, new)
+    twin = ask(f"{module}.tla -p IndInv --max-states 10")
+    assert twin["exit"] == 10 and twin["false"]
+
+
+def test_the_verdict_names_what_is_fixed(ask: Ask) -> None:
+    assert "Days = 0..2" in ask("StagesOfThree.tla -p IndInv --fixed-constants")["summary"]
+    assert {"name": "Turnstile.cfg", "formula": "SkipPayment = FALSE"} in ask("Turnstile.tla -p IndInv")[
+        "assumptions"
+    ]
+    general = ask("Pair.tla -p IndInv")
+    assert general["false"] == {"IndInv/Enter"} and general["next"][0]["command"].endswith(
+        "--cinit ConstInit"
+    )
+
+
+@pytest.mark.parametrize(
+    ("assumption", "configuration", "flag", "code"),
+    [
+        (r"N \in 1..4", "", "", 0),
+        (r"N \in 1..5", "", "", 10),
+        (r"N \in 1..5", "N = 2", "", 10),
+        (r"N \in 1..5", "N = 2", "--fixed-constants", 0),
+        (r"N \in 1..5", "N = 5", "--fixed-constants", 10),
+        (r"N \in 1..5", "N = 0", "--fixed-constants", 2),
+        (r"N \in Nat", "", "--fixed-constants", 11),
+        (r"N \in Nat", "N = 2", "", 10),
+        (r"N = CHOOSE n \in {2, 5} : TRUE", "", "--fixed-constants", 11),
+    ],
+)
+def test_the_exit_code_answers_the_question(
+    ask: Ask, assumption: str, configuration: str, flag: str, code: int
+) -> None:
+    question = write(
+        rf"CONSTANT N ASSUME {assumption} Init == x = 0 Next == x' = N Inv == x \in 0..4", configuration
+    )
+    assert ask(f"{question} {flag}")["exit"] == code
+
+
+@pytest.mark.parametrize(
+    ("init", "action", "invariant", "status"),
+    [
+        ("0", "x' = x + 2", r"x \in Nat /\ x % 2 = 0", "holds"),
+        ("0", "x' = x + 1", r"x \in 0..32767", "counterexample"),
+        ("0", "x' = {x}", r"x \in 0..3", "counterexample"),
+        ("0", r"x' = CHOOSE n \in 0..1 : TRUE", r"x \in 0..1", "holds"),
+        ("0", r"x' = CHOOSE n \in 0..1 : TRUE", r"x \in {0}", "bounded"),
+        ("<<>>", "x' = Append(x, 1)", r"x \in Seq({1}) /\ Len(x) # 30", "bounded"),
+        ("<<>>", "x' = Append(x, 1)", r"x \in Seq({1}) /\ Len(x) < 9", "counterexample"),
+        ("<<>>", r"Len(x) < 8 /\ x' = Append(x, 1)", r"x \in Seq({1}) /\ Len(x) < 9", "holds"),
+        ("{}", r"\E n \in Nat : x' = x \cup {n}", r"x \subseteq Nat /\ Cardinality(x) # 30", "bounded"),
+    ],
+)
+def test_only_an_exact_result_passes(ask: Ask, init: str, action: str, invariant: str, status: str) -> None:
+    found = ask(write(f"Init == x = {init} Next == {action} Inv == {invariant}") + " --fixed-constants")
+    cell = found["conjuncts"][-1]["cells"][1]
+    assert cell["status"] == status and bool(cell["bounds"]) == (status == "bounded")
+    assert (found["exit"] == 0) == (status == "holds")
+
+
+@pytest.mark.parametrize(
+    "relation",
+    [
+        r"(Up \/ Jump) /\ x' > x",
+        "IF x < 3 THEN Up ELSE Jump",
+        "CASE x < 3 -> Up [] OTHER -> Jump",
+        r"x >= 0 /\ CASE x < 3 -> Up [] x = 3 -> Jump",
+    ],
+)
+def test_next_is_split_into_its_actions(ask: Ask, relation: str) -> None:
+    question = write(
+        rf"Init == x = 0 Up == x < 3 /\ x' = x + 1 Jump == x' = 9 Next == {relation} Inv == x \in 0..3"
+    )
+    assert ask(question)["false"] == {"Inv/Jump"}
+    edit("M.tla", "x' = 9", "x' = 3")
+    assert ask(f"{question} --write")["proof"]
+
+
+@pytest.mark.parametrize("replaced", ["Next <- Jump", "Both <- Jump", "Inv <- Zero", "Small <- Zero"])
+def test_a_replacement_counts_for_the_model(ask: Ask, replaced: str) -> None:
+    actions = r"Up == x' = 1 Down == x' = 0 Both == Up \/ Down Jump == x' = 9 Next == Both \/ Down"
+    text = rf"Init == x = 0 {actions} Zero == x \in {{0}} Small == x < 5 /\ x < 6 Inv == x \in 0..3 /\ Small"
+    assert ask(f"{write(text, replaced)} --fixed-constants")["exit"] == 10
+
+
+def test_an_annotation_is_only_a_guess(ask: Ask) -> None:
+    edit("Spool.tla", "@type: Int;\n  issued", "@type: Bool;\n  issued")
+    found = ask("Spool.tla -p IndInv")
+    assert found["exit"] == 0 and "BOOLEAN" not in found["conjuncts"][0]["formula"]
+    assert ask("Spool.tla --lemma 'issued # 2'")["exit"] == 10
+
+
+def test_aliases_records_and_variants_give_types(ask: Ask) -> None:
+    question = write(r"""\* @typeAlias: item = { size: Int, tags: Seq(Bool) };
+VARIABLE (* @type: <<$item, Some(Int) | None(Bool)>>; *) y
+Init == x = 0 /\ y = <<[size |-> 0, tags |-> <<>>], [None |-> TRUE]>>
+Next == UNCHANGED <<x, y>>
+Inv == x \in Nat""")
+    types = r"y \in [size : Int, tags : Seq(BOOLEAN)] \X ([Some : Int] \cup [None : BOOLEAN])"
+    assert ask(f"{question} --fixed-constants")["conjuncts"][0]["formula"] == types
+
+
+def test_no_initial_state_is_no_success(ask: Ask) -> None:
+    question = write(r"Init == x \in {} Next == x' = x Inv == x \in 0..1")
+    assert {ask(question + flag)["result"] for flag in ("", " --fixed-constants")} == {"vacuous"}
+
+
+def test_a_formula_that_is_too_large_is_named(ask: Ask) -> None:
+    found = ask(
+        write(r"Init == x = 0 Next == x' = x Inv == x \in [1..10^9 -> BOOLEAN]")
+        + " --fixed-constants --only Next"
+    )
+    assert found["exit"] != 0 and "-> BOOLEAN]" in found["cells"]["Inv/Next"]["reason"]
+
+
+@pytest.mark.slow
+def test_workers_and_a_cluster_give_equal_results(ask: Ask, tmp_path: Path) -> None:
+    question = "Order.tla -p Inv --fixed-constants --no-cache --max-states 1"
+    alone = ask(question)["cells"]
+    assert ask(f"{question} --jobs 2")["cells"] == alone
+    with running_scheduler(tmp_path) as cluster:
+        cluster.worker("--no-nanny")
+        assert ask(f"{question} --jobs 2 --cluster {cluster.address}")["cells"] == alone
