@@ -105,6 +105,12 @@ def explain_project(
         findings.status(f"proving {plural(len(chosen), 'obligation')}")
         results = explainer.results()
         for obligation, result in zip(chosen, results, strict=True):
+            if false_cell := explainer.refute_open_cell(obligation, result):
+                explanations.append(false_cell)
+                findings.failed(obligation)
+                findings.refuted(false_cell)
+                findings.explained(false_cell)
+                continue
             if isinstance(result.verdict, Proved | Omitted | Error):
                 findings.settled(obligation, result, None if result.proved else explainer.claim(obligation))
                 continue

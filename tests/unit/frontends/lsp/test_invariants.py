@@ -150,3 +150,17 @@ def test_a_definition_offers_its_table_of_conjuncts_and_actions(edit: Edit, tmp_
     text, page = (Path(name).read_text(encoding="utf-8") for name in re.findall(r" in (\S+\.\w+)", message))
     assert re.search(r"Init +Enter +Leave +stuttering\n +TypeOK( +ok){4}\n +Safe +ok +CTI +ok +ok\n", text)
     assert "breaks Safe" in text and "breaks Safe" in page
+
+
+@pytest.mark.slow
+def test_a_definition_offers_to_write_its_proof(edit: Edit, tmp_path: Path) -> None:
+    editor = edit()
+    (tmp_path / "Lock.tla").write_text(LOCK, encoding="utf-8")
+    offered = actions(editor, editor.open(tmp_path / "Lock.tla", LOCK), 11)
+    assert offered["Find the first counterexample to induction of Safe"]["arguments"][-1] == {
+        "fail_fast": True
+    }
+    write = offered["Write the proof of Safe, with a lemma for each open cell"]
+    editor.request("workspace/executeCommand", {"command": write["command"], "arguments": write["arguments"]})
+    assert came_of_it(editor)["params"]["message"].startswith("the invariant is not inductive")
+    assert "LEMMA Safe_Enter" in (tmp_path / "LockInductive.tla").read_text(encoding="utf-8")

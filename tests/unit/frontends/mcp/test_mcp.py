@@ -1,4 +1,4 @@
-"""``verify mcp``, driven by the SDK's client over stdio.  The client validates each result's schema."""
+"""``verify mcp``, driven by the SDK's client over stdio.  Each result must fit its schema."""
 
 from __future__ import annotations
 
@@ -12,11 +12,13 @@ from pathlib import Path
 from typing import Any
 
 import anyio
+import jsonschema
 import psutil
 import pytest
 from mcp import Client, StdioServerParameters
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.report.schemas import read_schema
 
 pytestmark = pytest.mark.anyio
 
@@ -65,6 +67,8 @@ async def call(client: Client, tool: str, path: str, **arguments: Any) -> dict[s
     document: dict[str, Any] = result.structured_content
     assert json.loads(result.content[0].text) == document
     assert result.is_error == (document["exit"] in (2, 3, 4, 12))
+    jsonschema.validate(document, read_schema(document["schema"]))
+    assert arguments.keys() & {"verbose", "proof_file"} or len(result.content[0].text) < 8_000
     return document
 
 
@@ -271,3 +275,38 @@ Inv == x = 0
         assert (await call(client, "try_invariant", "Jump.tla", invariants=["Inv"], **given))["exit"] == 10
         given["assume"] = [given.pop("cinit")]
         assert (await call(client, "infer", "Jump.tla", properties=["Inv"], **given))["exit"] == 10
+
+
+@pytest.mark.slow
+async def test_the_tools_and_their_results_are_small(installed, project) -> None:
+    text = "\n".join(["---- MODULE Many ----", *(f"THEOREM T{n} == {n} = 0" for n in range(150)), "===="])
+    async with serving(installed, project) as client:
+        assert len((await client.list_tools()).model_dump_json(exclude_none=True)) < 20_000
+        schema = await client.read_resource("tlaverify://schemas/try_invariant")
+        assert json.loads(schema.contents[0].text) == read_schema("inductive")
+        brief = await call(client, "audit", "Many.tla", text=text)
+        whole = await call(client, "audit", "Many.tla", text=text, verbose=True)
+        assert brief["exit"] == whole["exit"] and "theorems" in brief["shortened"]["keys"]
+        assert len(whole["theorems"]) == 150 and "shortened" not in whole
+        assert (await call(client, "check", "Many.tla", text=text))["exit"] == 11
+
+
+@pytest.mark.slow
+async def test_the_loop_of_counterexample_and_lemma(installed, project) -> None:
+    held = [r'\A c \in Client : pc[c] = "working" => held']
+    async with serving(installed, project) as client:
+        late = await call(client, "try_invariant", "Lock.tla", fail_fast=True, time_limit=0.01)
+        again = late["next"][0]
+        assert (late["exit"], again["arguments"]["time_limit"]) == (130, 20)
+        first = await call(client, again["tool"], **again["arguments"])
+        assert first["exit"] == 10 and first["not_checked"][0]["id"].endswith(" cells")
+        second = await call(
+            client, "try_invariant", "Lock.tla", lemmas=held, only=["Mutex"], proof_file="P.tla"
+        )
+        assert (
+            second["exit"] == 11 and "fixed: Mutex/" in second["round"] and "LEMMA Lemma1_" in second["draft"]
+        )
+        fixed = await call(client, "try_invariant", "Lock.tla", lemmas=held, fixed_constants=True)
+        assert fixed["result"] == "holds"
+        for file in ("../P.tla", "Draft.tla"):
+            assert (await call(client, "try_invariant", "Lock.tla", proof_file=file))["exit"] == 2

@@ -15,8 +15,8 @@ from tlaverify.check.ledger.coverage import theorems_of
 from tlaverify.check.ledger.files import ledger_files
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.models import model_assumptions
-from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
-from tlaverify.check.ledger.violations import find_violation, violation_diagnostic
+from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, needs_repair
+from tlaverify.check.ledger.violations import describe_false_lemmas, find_violation, violation_diagnostic
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -152,6 +152,14 @@ def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagno
             shown.append(violation_diagnostic(outcome, places, known=bool(changed)))
             false.append(theorem.module.name)
     return shown, false
+
+
+def find_false_lemmas(work: GateRun, found: Sequence[Change], false: Sequence[str]) -> dict[str, list[str]]:
+    """Sentences about the lemmas of each module that needs repair.  Those in ``false`` are beyond repair."""
+    broken = {change.name.partition("!")[0] for change in found if needs_repair(change)}.difference(false)
+    models = [now.model for now in work.models.recorded.values()]
+    modules = (m.info for m in work.project.modules if m.info is not None and m.name in broken)
+    return {module.name: describe_false_lemmas(module, models) for module in modules}
 
 
 def repair_commands(work: GateRun) -> dict[str, str]:

@@ -6,10 +6,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum
 
-from tlaverify.api.gate.changes import find_changes, find_violations, repair_commands
+from tlaverify.api.gate.changes import find_changes, find_false_lemmas, find_violations, repair_commands
 from tlaverify.api.gate.run import GateRun
 from tlaverify.check.ledger.compare import Change
 from tlaverify.check.ledger.outcomes import condense_changes, needs_repair
+from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -54,7 +55,8 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     changes = [] if interrupted else find_changes(work)
     violations, false_modules = ([], []) if interrupted else find_violations(work, changes)
     unfinished = work.models.unfinished()
-    failing_changes = condense_changes(changes, repair_commands(work), false_modules, not unfinished)
+    lemmas = find_false_lemmas(work, changes, false_modules)
+    failing_changes = condense_changes(changes, repair_commands(work), false_modules, not unfinished, lemmas)
     failures = [*violations, *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
     if violations and code is Exit.REGRESSED:  # a bug matters more than the proofs that it breaks
@@ -82,7 +84,7 @@ def _outcome(
 def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
     """The exit code.  It is 13 instead of 4 if a listed module cannot be found or read.
 
-    An error or a proof from contradictory assumptions makes the check fail even if it is listed.
+    An error, an open cell or a proof from contradictory assumptions fails the check even if it is listed.
     """
     listed = {one.ledger.module for one in work.listed if one.ledger is not None}
     lost = any(c.code in ("ledger", "ledger-missing", "ledger-weaker") for c in found) or any(
@@ -95,7 +97,14 @@ def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
         plain = Exit.REGRESSED
     fails = any(c.fails for c in found)
     defective = work.run.contradictory or work.run.summary().verdicts["error"]
-    listed_as_open = not (fails or strict or defective)
+    listed_as_open = not (fails or strict or defective or _has_open_cell(work))
     if listed_as_open and plain in (Exit.FAILED, Exit.INCOMPLETE):
         plain = Exit.PROVED
     return first_of([plain, *([Exit.REGRESSED] if fails else []), work.models.exit_code])
+
+
+def _has_open_cell(work: GateRun) -> bool:
+    unproved = {theorem.partition("!")[0] for theorem in work.open_theorems}
+    return any(
+        is_from_table(m.info.source.text) for m in work.project.modules if m.info and m.name in unproved
+    )

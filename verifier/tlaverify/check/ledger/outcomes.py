@@ -39,13 +39,18 @@ def broken_theorems(changes: Sequence[Change]) -> list[str]:
 
 
 def condense_changes(
-    changes: Sequence[Change], repairs: Mapping[str, str], false: Sequence[str], finished: bool = True
+    changes: Sequence[Change],
+    repairs: Mapping[str, str],
+    false: Sequence[str],
+    finished: bool = True,
+    lemmas: Mapping[str, Sequence[str]] | None = None,
 ) -> Iterator[Diagnostic]:
     """One diagnostic for each theorem with failing changes; the theorems that cite a broken one share its.
 
     repairs  by module, the command that repairs it.
     false    the modules with a false property.  Their broken proofs get no diagnostic of their own.
     finished  whether all tests of models are finished.
+    lemmas   by module, sentences about its false lemmas.
     """
     broken, groups = broken_theorems(changes), dict[str, list[Change]]()
     for change in (c for c in changes if c.fails):
@@ -58,7 +63,8 @@ def condense_changes(
     for name, group in groups.items():
         module = name.partition("!")[0]
         if name in broken and module not in false:
-            yield _describe_broken_theorem(name, group, resting[name], repairs.get(module))
+            found = _describe_broken_theorem(name, group, resting[name], repairs.get(module))
+            yield replace(found, notes=(*(lemmas or {}).get(module, ())[:MAX_NAMED], *found.notes))
         elif name in broken or name in following:
             assumed = (c for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED))
             yield from map(diagnostic_of, islice(assumed, 1))

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
-from tlaverify.check.proofs.recipe import auxiliary_theorems
+from tlaverify.check.proofs.recipe import auxiliary_theorems, is_from_table
 from tlaverify.check.session.folders import is_inside
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.layout import Layout
@@ -18,7 +18,9 @@ from tlaverify.explain.render.text import action_text, changes
 from tlaverify.explain.render.trace_text import ValueNames, fields_of, loop_phrase
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.term import is_builtin
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.files import named_path
 from tlaverify.language.semantics.naming import NamesAt
@@ -30,12 +32,15 @@ from tlaverify.models.modelcheck.model import check_of
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
 from tlaverify.models.states.tlc.find import configurations_of
-from tlaverify.models.systems.read import implication, read_claim, read_system
+from tlaverify.models.systems.read import claims, implication, read_claim, read_system
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 
 SMALL_STATES: Final = 10_000
 """The theorem has failed the gate already; this search only looks for a better message."""
+_LEMMA_STATES: Final = 2_000
+"""Fewer, because most lemmas still hold, so their search never ends early."""
 _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 
@@ -62,22 +67,44 @@ def find_violation(
         check = Check(CheckKind.INVARIANT, show(claim.invariant, ONE_LINE, names=names), claim.invariant)
     else:
         check = check_of(module, show(sides[1], ONE_LINE, names=names), sides[1], temporal=True)
-    findings = _findings(system, check, models, states)
-    return next((CheckOutcome(check, f) for f in findings if f.status is Status.VIOLATED), None)
+    findings = _findings(system, [check], models, states)
+    return next((CheckOutcome(check, f) for _, f in findings if f.status is Status.VIOLATED), None)
+
+
+def describe_false_lemmas(module: ModuleInfo, models: Iterable[ConfiguredModel]) -> list[str]:
+    """A sentence for each conjunct that a person gave to ``verify inductive``, and that is false now."""
+    text, names = module.source.text, NamesAt(module.scope)
+    auxiliary = auxiliary_theorems(module.node, text)
+    whole = [claim.theorem for claim in claims(module) if claim.theorem.name in auxiliary]
+    if not whole or not is_from_table(text):
+        return []
+    stated = (implication(theorem.statement) for theorem in module.theorems if theorem.name in auxiliary)
+    preserved = [sides[1].args[0] for sides in stated if sides and is_builtin(sides[1], "'")]
+    found: dict[str, str] = {}
+    with suppress(DiagnosticError):
+        system = read_system(module, whole[-1].id)
+        rows = (row for last in preserved[-1:] for row in conjuncts(unfold_head(last, system.own)))
+        checks = [Check(CheckKind.INVARIANT, show(row, ONE_LINE, names=names), row) for row in rows]
+        for check, finding in _findings(system, checks, models, _LEMMA_STATES):
+            if finding.status is Status.VIOLATED and finding.violation is not None:
+                steps = ", ".join(map(action_text, finding.violation.trace.actions))
+                found.setdefault(check.name, f"after {steps}" if steps else "in an initial state")
+    return [f"the lemma {name} is now false {when}" for name, when in found.items()]
 
 
 def _findings(
-    system: TransitionSystem, check: Check, models: Iterable[ConfiguredModel], states: int
-) -> Iterator[Finding]:
+    system: TransitionSystem, checks: Sequence[Check], models: Iterable[ConfiguredModel], states: int
+) -> Iterator[tuple[Check, Finding]]:
     with suppress(DiagnosticError):
-        yield from check_small_instances(system, [check], states)
+        yield from zip(checks, check_small_instances(system, checks, states), strict=True)
     module = system.module
     for model in (m.model for m in models if m.model.module.name in (module.name, *module.all_extends)):
         program = replace(model.program, modules={**model.program.modules, module.name: module}, main=module)
-        exploration = Exploration(replace(model, program=program), system, [check])
-        if not exploration.proof(check, system.assumed).gap:  # otherwise a violation refutes no theorem
+        exploration = Exploration(replace(model, program=program), system, checks)
+        # With a gap, a violation refutes no theorem.
+        if covered := [check for check in checks if not exploration.proof(check, system.assumed).gap]:
             exploration.explore(states)
-            yield exploration.finding(check)
+            yield from ((check, exploration.finding(check)) for check in covered)
 
 
 def models_of(

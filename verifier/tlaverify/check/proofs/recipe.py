@@ -61,6 +61,11 @@ def is_generated(text: str) -> bool:
     return f"\n{GENERATED}" in text
 
 
+def is_from_table(text: str) -> bool:
+    """Whether ``verify inductive --write`` wrote the module."""
+    return recipe_of(text).words[1:2] == ("inductive",)
+
+
 def listed_after(mark: str, text: str) -> frozenset[str]:
     """The names, separated by commas, in the lines that begin with the mark."""
     lines = (line.removeprefix(mark) for line in text.split("\n") if line.startswith(mark))

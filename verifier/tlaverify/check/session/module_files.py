@@ -35,7 +35,7 @@ def edited(before: bytes, text: str) -> bytes:
     for kind, first, last, start, stop in matcher.get_opcodes():
         if kind == "equal":
             out += (
-                line + (end if following else "")
+                line + ((end or usual) if following else "")
                 for (line, end), (_, following) in zip(old[first:last], new[start:stop], strict=True)
             )
         else:

@@ -21,7 +21,7 @@ COMMANDS: Final = {
         "init": "Set up a repository, or create an example module",
     },
     "Write proofs": {
-        "inductive": "Check whether your own invariant is inductive",
+        "inductive": "If infer finds no proof, build the invariant lemma by lemma",
         "prove": "Search for a proof of a theorem or step",
         "explain": "Explain why a proof step fails, or what it rests on",
         "repair": "Repair proofs after the specification has changed",

@@ -149,6 +149,10 @@ def _print_and_write(
         )
         console.lines(next_step_lines(table, width))
         return None
+    if table.proof is None and target.is_finished and (table.interrupted or flags.only or flags.fail_fast):
+        console.lines([f"{target.path} keeps its finished proof, because this run has not tried all cells"])
+        console.lines(next_step_lines(table, width))
+        return None
     target.write(table)
     console.lines(written_lines(table, target.path, width))
     return str(target.path)

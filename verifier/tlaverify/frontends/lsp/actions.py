@@ -15,7 +15,7 @@ from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.frontends.lsp.apply import edit_of
 from tlaverify.frontends.lsp.arguments import check_command, lines_of
 from tlaverify.frontends.lsp.fixes import added_citations, changed_lines, edits_of_names, leaf_proof
-from tlaverify.frontends.lsp.induction import candidates_at
+from tlaverify.frontends.lsp.induction import candidates_at, list_variants
 from tlaverify.frontends.lsp.invariants import question_at
 from tlaverify.frontends.lsp.names import renumber_steps
 from tlaverify.frontends.lsp.proposals import insert_draft
@@ -85,7 +85,9 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
         yield from fixes * can_repair(state, first)
         for candidate in candidates_at(state, first):
             title = "Check whether {} is inductive".format(" /\\ ".join(candidate))
-            yield types.Command(title, INDUCTIVE, arguments=[*given, [*candidate]])
+            yield types.Command(title, INDUCTIVE, arguments=[*given, [*candidate], {}])
+        for title, candidate, choices in list_variants(state, first):
+            yield types.Command(title, INDUCTIVE, arguments=[*given, [candidate], choices])
         return
     text = text_of(state.text)
     for title, kind, preferred, edits in (

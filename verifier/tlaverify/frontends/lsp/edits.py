@@ -73,9 +73,11 @@ def register_edits(server: Server) -> None:
             _begin(ls, uri, state, propose_repair(state, around(), server.checker.ledgers), range(1))
 
     @server.command(INDUCTIVE)
-    async def inductive(ls: Any, document: Any, place: Any, invariants: Any) -> None:
+    async def inductive(ls: Any, document: Any, place: Any, invariants: Any, choices: Any) -> None:
         if (state := await ls.newest(uri := uri_of(document))) is not None:
-            _begin(ls, uri, state, induction_table(state, invariants, around(), server.cache), range(1))
+            _begin(
+                ls, uri, state, induction_table(state, invariants, around(), server.cache, choices), range(1)
+            )
 
     @server.command(DECOMPOSE)
     async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:

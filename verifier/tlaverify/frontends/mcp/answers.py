@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
+import math
 import re
 import shlex
+from collections import Counter
 from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.frontends.mcp.request import ToolCall
+from tlaverify.frontends.mcp.shorten import shorten
+from tlaverify.kernel.words import plural
 from tlaverify.report.serialise import JsonObject
 
+MAX_SECONDS: Final = 86_400
+_MIN_SECONDS: Final = 20
+"""The least time limit to suggest."""
+_SKIPPED: Final = ("not tried", "not reached")
 _TOOLS: Final = {
     "all": "check", "check": "check", "show": "show_obligation", "explain": "explain", "prove": "prove",
     "inductive": "try_invariant", "infer": "infer", "repair": "repair", "audit": "audit",
@@ -31,20 +39,52 @@ _MENTION: Final = re.compile(rf"\bverify ({'|'.join(_TOOLS)})\b")
 _SAVE: Final = "call the tool again with verbose = true, and save the text of the proof"
 
 
-def for_assistant(document: JsonObject, call: ToolCall, verbose: bool) -> JsonObject:
-    """The result of the call.  It still fits the command's schema."""
-    steps = (_tool_step(step, call, verbose) for step in document["next"])
-    adapted = document | {"next": [step for step in steps if step is not None]}
+def for_assistant(document: JsonObject, call: ToolCall, verbose: bool, seconds: float) -> JsonObject:
+    """The result of a call with the time limit ``seconds``.  It still fits the command's schema."""
+    steps = [step for step in (_tool_step(step, call, verbose) for step in document["next"]) if step]
+    texts = {key: document.get(key) for key in ("proof", "draft") if call.arguments.get("proof_file")}
+    if document["interrupted"]:
+        steps = [_repeat_step(call, seconds), *(step for step in steps if "more time" not in step["text"])]
+    elif any(texts.values()):
+        todo = "check that file" if texts["proof"] else "prove its open lemmas, and call this tool again"
+        text = f"save {'proof' if texts['proof'] else 'draft'} as {call.arguments['proof_file']}; then {todo}"
+        steps.append({"text": text, "command": None})
+    adapted = document | {"next": steps}
     if verbose:
         return adapted
     if call.schema == "inductive":
-        rows = [
-            row | {"cells": [cell for cell in row["cells"] if cell["status"] != "proved"]}
-            for row in adapted["conjuncts"]
-        ]
-        return adapted | {"conjuncts": rows, "proof": None}
-    brief: JsonObject = _without_proof_texts(adapted) if call.schema == "infer" else adapted
-    return brief
+        return shorten(_with_findings_only(adapted)) | texts
+    return shorten(_without_proof_texts(adapted) if call.schema == "infer" else adapted)
+
+
+def _repeat_step(call: ToolCall, seconds: float) -> JsonObject:
+    limit = min(max(math.ceil(2 * seconds), _MIN_SECONDS), MAX_SECONDS)
+    return _same_call(f"call again with time_limit = {limit}", call, time_limit=limit)
+
+
+def _same_call(text: str, call: ToolCall, **more: Any) -> JsonObject:
+    given = {name: value for name, value in call.arguments.items() if value not in (None, "", (), [])}
+    tool = _TOOLS.get(call.schema, call.schema.replace("-", "_"))
+    return {"text": text, "command": None, "tool": tool, "arguments": given | more}
+
+
+def _with_findings_only(table: JsonObject) -> JsonObject:
+    """Keep the false and the open cells, with new counterexamples first.  Skipped cells are only counted."""
+    rows, names = [], set()
+    for row in table["conjuncts"]:
+        names |= {f"{row['name']}/{cell['column']}" for cell in row["cells"]}
+        found = (c for c in row["cells"] if c["counterexample"] or c["reason"] not in ("", *_SKIPPED))
+        if (cells := sorted((cell | {"next": None} for cell in found), key=_rank_cell)) or row["false"]:
+            rows.append(row | {"cells": cells})
+    rows.sort(key=lambda row: -1 if row["false"] else _rank_cell(row["cells"][0]))
+    counts = Counter(entry["reason"] for entry in table["not_checked"] if entry["id"] in names)
+    left = [{"id": plural(count, "cell"), "reason": reason} for reason, count in counts.items()]
+    left += (entry for entry in table["not_checked"] if entry["id"] not in names)
+    return table | {"conjuncts": rows, "not_checked": left, "lemmas": [], "proof": None, "draft": None}
+
+
+def _rank_cell(cell: JsonObject) -> int:
+    return 2 if cell["counterexample"] is None else int(not cell["counterexample"]["new"])
 
 
 def _without_proof_texts(value: Any) -> Any:
@@ -62,8 +102,12 @@ def _without_proof_texts(value: Any) -> Any:
 def _tool_step(step: JsonObject, call: ToolCall, verbose: bool) -> JsonObject | None:
     """The suggestion with a tool in place of its command; None if the result already has what it suggests."""
     text, command = step["text"], step["command"] or ""
-    words = shlex.split(command)
-    if "--write" in words and call.schema in ("infer", "inductive"):
+    words, text = shlex.split(command), text.replace("--lemma FORMULA", "another entry in lemmas")
+    if "--write" in words and call.schema == "inductive":
+        file = f"{call.arguments['path'].removesuffix('.tla')}Inductive.tla"
+        again = _same_call(f"{text}: call again with proof_file = {file}", call, proof_file=file)
+        return None if call.arguments.get("proof_file") else again
+    if "--write" in words and call.schema == "infer":
         return None if verbose else {"text": _SAVE, "command": None}
     if "--write" in words and call.schema in ("repair", "prove"):
         return {"text": "apply the result to the module yourself", "command": None}
@@ -85,6 +129,8 @@ def _arguments(words: list[str], call: ToolCall) -> JsonObject:
             arguments.setdefault(_LISTS[word], []).append(next(rest, ""))
         elif word in _VALUES:
             arguments[_VALUES[word]] = next(rest, "")
+        elif word == "--fixed-constants":
+            arguments["fixed_constants"] = True
         elif word.endswith(".tla"):
             arguments["path"] = word
         elif "!" in word:

@@ -91,10 +91,8 @@ def _answer(call: ToolCall, job: api.Job) -> Document:
     path, folder = _locate_path(given.pop("path"), call)
     if path.suffix != ".tla":
         raise UsageProblem(f"{path} is not a module's file", "name a file that ends with .tla")
-    if "configuration" in given:
-        given["configuration"] = (
-            _locate_path(given["configuration"], call)[0] if given["configuration"] else None
-        )
+    for name in (name for name in ("configuration", "proof_file") if name in given):
+        given[name] = _locate_path(given[name], call)[0] if given[name] else None
     text = given.pop("text")
     module = path if text is None else api.ModuleText(path, text)
     tops = (top for top in folder.paths or (folder.path,) if top.is_dir() and is_below(path, [top.resolve()]))
@@ -171,7 +169,14 @@ def _infer(
 def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
     from tlaverify.api.documents.inductive import inductive_document
     from tlaverify.api.documents.models import configured_checks
+    from tlaverify.frontends.cli.traces import check_module_name
+    from tlaverify.induction.written.target import ProofTarget
 
+    if file := given.get("proof_file"):
+        if given["fixed_constants"]:
+            raise UsageProblem("fixed_constants gives no proof", "leave it out, or leave out proof_file")
+        check_module_name(file, "proof_file")
+        ProofTarget.read(file)
     path = job.workspace(module)[0]
     asked = [*given["invariants"], *given["lemmas"]] or configured_checks(path, given["configuration"])
     return inductive_document(api.inductive(module, job=job, **given), asked)

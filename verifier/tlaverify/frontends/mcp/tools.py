@@ -18,7 +18,7 @@ from pydantic import Field
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
-from tlaverify.frontends.mcp.answers import for_assistant
+from tlaverify.frontends.mcp.answers import MAX_SECONDS, for_assistant
 from tlaverify.frontends.mcp.memory import ServerMemory
 from tlaverify.frontends.mcp.process import run_call
 from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
@@ -36,15 +36,19 @@ _MAX_CALLS: Final = 2
 """The number of calls that run at the same time; each has its own workers."""
 _ERRORS: Final = (Exit.USAGE, Exit.INTERNAL, Exit.UNREADABLE, Exit.NOTHING)
 """The exit codes of calls that count as errors.  A proof that fails is an ordinary result."""
+_ENVELOPE: Final = {"type": "object", "required": ["schema", "exit", "diagnostics", "next", "not_checked"]}
+"""What each tool declares.  The whole schemas would take 60 KB of an assistant's context (ADR 103)."""
 
 ModulePath = Annotated[str, Field(description="A .tla file; a relative path starts at the server's folder.")]
 Text = Annotated[str | None, Field(description="The module's text, in place of the file's.")]
 Selector = Annotated[str, Field(description="A theorem (Safety), a step (Safety!<1>2), or a pattern with *.")]
-Limit = Annotated[float, Field(gt=0, le=86_400, description="Time limit in seconds; results may be partial.")]
+Limit = Annotated[
+    float, Field(gt=0, le=MAX_SECONDS, description="Time limit in seconds; results may be partial.")
+]
 Assumed = Annotated[Sequence[str], Field(description="Formulas about the constants that may be assumed.")]
 Named = Annotated[str, Field(description="The name of a definition; detected by default.")]
 Initialiser = Annotated[str, Field(description="The name of a predicate that fixes the constants.")]
-Verbose = Annotated[bool, Field(description="Whether to include the text of proofs, and the proved cells.")]
+Verbose = Annotated[bool, Field(description="Return the whole result, even above 8 KB.")]
 Configuration = Annotated[str | None, Field(description="A .cfg file; detected by default.")]
 
 
@@ -66,6 +70,7 @@ class _Tools:
         cinit: Initialiser = "",
         symbolic_depth: Annotated[int | None, Field(ge=0, description="Search only so many steps.")] = None,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check the proofs and TLC models of a module, or the selected proofs, and the theorems they cite.
@@ -76,6 +81,7 @@ class _Tools:
             "check",
             context,
             time_limit,
+            verbose=verbose,
             path=path,
             text=text,
             selector=selector,
@@ -93,10 +99,13 @@ class _Tools:
         path: ModulePath,
         selector: Selector,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Show what a step must prove: its usable facts, its expanded definitions, and its goal."""
-        return await self._call("show", context, time_limit, path=path, text=text, selector=selector)
+        return await self._call(
+            "show", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
+        )
 
     async def explain(
         self,
@@ -104,10 +113,13 @@ class _Tools:
         path: ModulePath,
         selector: Selector,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Explain why steps fail: a counterexample, missing citations, or a trace to a violation."""
-        return await self._call("explain", context, time_limit, path=path, text=text, selector=selector)
+        return await self._call(
+            "explain", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
+        )
 
     async def try_proofs(
         self,
@@ -116,6 +128,7 @@ class _Tools:
         step: Annotated[str, Field(description="One theorem (Safety) or step (Safety!<1>2).")],
         proofs: Annotated[list[str], Field(min_length=1, description="Proofs, without the statement.")],
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check several candidate proofs of one theorem or step, each in place of the present proof.
@@ -125,7 +138,7 @@ class _Tools:
         theorem at the end.
         """
         return await self._call(
-            "try-proofs", context, time_limit, path=path, text=text, step=step, proofs=proofs
+            "try-proofs", context, time_limit, verbose=verbose, path=path, text=text, step=step, proofs=proofs
         )
 
     async def prove(
@@ -135,11 +148,19 @@ class _Tools:
         selector: Selector,
         depth: Annotated[int, Field(ge=0, description="How deep steps may nest; 1 splits the goal.")] = 4,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Search for a proof of a theorem or step. If none is found, return a skeleton with open steps."""
         return await self._call(
-            "prove", context, time_limit, path=path, text=text, selector=selector, depth=depth
+            "prove",
+            context,
+            time_limit,
+            verbose=verbose,
+            path=path,
+            text=text,
+            selector=selector,
+            depth=depth,
         )
 
     async def try_invariant(
@@ -148,6 +169,10 @@ class _Tools:
         path: ModulePath,
         invariants: Annotated[Sequence[str], Field(description="Names; by default, those in the .cfg.")] = (),
         lemmas: Annotated[Sequence[str], Field(description="More conjuncts: F, or Name == F.")] = (),
+        only: Annotated[Sequence[str], Field(description="Cells to try: ROW, ACTION or ROW/ACTION.")] = (),
+        fail_fast: Annotated[bool, Field(description="Stop at the first counterexample.")] = False,
+        fixed_constants: Annotated[bool, Field(description="Only for the model's constants.")] = False,
+        proof_file: Annotated[str | None, Field(description="A .tla file whose new text to return.")] = None,
         assume: Assumed = (),
         specification: Named = "",
         init: Named = "",
@@ -162,6 +187,8 @@ class _Tools:
 
         Each conjunct and action gets a proof or a counterexample to induction. Add a lemma that excludes the
         counterexample's first state, and call again. That state need not be reachable.
+        With proof_file, the result has a proof, or a draft with a LEMMA for each open cell. Save it in that
+        file. The next call uses the theorems that you have proved there, and keeps your text.
         """
         return await self._call(
             "inductive",
@@ -171,6 +198,10 @@ class _Tools:
             text=text,
             invariants=invariants,
             lemmas=lemmas,
+            only=only,
+            fail_fast=fail_fast,
+            fixed_constants=fixed_constants,
+            proof_file=proof_file,
             assume=assume,
             specification=specification,
             init=init,
@@ -224,11 +255,12 @@ class _Tools:
         rename: Annotated[dict[str, str] | None, Field(description="Renamings, from old to new.")] = None,
         assume: Assumed = (),
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Repair a module's proofs after a change of the specification. Returns a diff, or a violation."""
         return await self._call(
-            "repair", context, time_limit, path=path, text=text, rename=rename, assume=assume
+            "repair", context, time_limit, verbose=verbose, path=path, text=text, rename=rename, assume=assume
         )
 
     async def audit(
@@ -237,10 +269,13 @@ class _Tools:
         path: ModulePath,
         selector: Selector = "",
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """List what each theorem rests on: assumptions, axioms, library facts and unproved theorems."""
-        return await self._call("audit", context, time_limit, path=path, text=text, selector=selector)
+        return await self._call(
+            "audit", context, time_limit, verbose=verbose, path=path, text=text, selector=selector
+        )
 
     async def _call(
         self, schema: str, context: Context, seconds: float, *, verbose: bool = False, **arguments: Any
@@ -258,7 +293,7 @@ class _Tools:
             async with self._running:
                 waiting.deadline = math.inf
                 document = await run_call(call, deadline - anyio.current_time(), report, self._memory)
-        document = for_assistant(document, call, verbose)
+        document = for_assistant(document, call, verbose, seconds)
         content = TextContent(type="text", text=json.dumps(document, separators=(",", ":")))
         return CallToolResult(
             content=[content], structured_content=document, is_error=document["exit"] in _ERRORS
@@ -283,16 +318,25 @@ def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
     """A server whose tools read below ``folders``, each call with ``jobs`` workers."""
     functions, tools = _Tools(folders, jobs), []
     harmless = ToolAnnotations(read_only_hint=True, idempotent_hint=True, open_world_hint=False)
-    for name, schema in SCHEMAS.items():
+    for name in SCHEMAS:
         function = getattr(functions, name)
         tool = Tool.from_function(function, description=inspect.getdoc(function), annotations=harmless)
-        tool.fn_metadata.output_schema = read_schema(schema)  # the SDK derives schemas only from Python types
+        tool.fn_metadata.output_schema = _ENVELOPE  # the SDK derives schemas only from Python types
+        for parameter in tool.parameters["properties"].values():
+            parameter.pop("title", None)  # it only repeats the name
         arguments = tool.fn_metadata.arg_model  # by default, a misspelt argument would be dropped silently
         arguments.model_config["extra"], tool.parameters["additionalProperties"] = "forbid", False
         arguments.model_rebuild(force=True)
         tools.append(tool)
     served = ", ".join(str(folder.path) for folder in folders)
     instructions = f"{' '.join(_INSTRUCTIONS.split())} The tools only read files under: {served}"
-    return MCPServer(
+    server = MCPServer(
         "tlaverify", instructions=instructions, version=version(), tools=tools, log_level="WARNING"
     )
+
+    @server.resource("tlaverify://schemas/{tool}", mime_type="application/json")
+    def schema(tool: str) -> str:
+        """The JSON Schema of a tool's result."""
+        return json.dumps(read_schema(SCHEMAS[tool]))
+
+    return server

@@ -8,6 +8,8 @@ from __future__ import annotations
 import re
 from typing import Final
 
+from tlaverify.check.proofs.recipe import THEOREMS as GENERATED_THEOREMS
+from tlaverify.check.proofs.recipe import listed_after
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InvarianceClaim
 
@@ -32,6 +34,17 @@ def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
     # A name that stands for itself is a definition of the specification. A lemma may have moved there.
     lost = (text for name, text in conjuncts.items() if text not in kept.values() and kept.get(name) != name)
     return next(lost, "")
+
+
+def keeps_properties(earlier: str, new: str) -> bool:
+    """Whether the earlier proof sets its properties apart from its lemmas, and the new one has them all."""
+
+    def read_properties(text: str) -> set[str]:
+        theorems = _THEOREM.findall(text.partition("\n====")[0])
+        own = listed_after(GENERATED_THEOREMS, text)
+        return {" ".join(stated.split()) for name, stated in theorems if name in own and "Holds" in name}
+
+    return set() < read_properties(earlier) <= read_properties(new)
 
 
 def _read_last_theorem(text: str) -> str:

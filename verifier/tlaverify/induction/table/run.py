@@ -35,6 +35,7 @@ from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.in_model import check_in_model
 from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
+from tlaverify.induction.table.open_parts import describe_open_parts
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
@@ -79,6 +80,8 @@ They take about as long as a small table.
 """
 _FEW_STATES: Final = 1_000
 """The same if no cell has a counterexample for the fixed constants."""
+_SPLIT_CELLS: Final = 3
+"""The number of open cells whose parts are tried.  A report explains as many."""
 _FORMULA_WIDTH: Final = 88
 """A formula is printed with an indentation, and should still fit into 100 columns."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
@@ -122,6 +125,7 @@ def _fill_table(run: _Run) -> InductionTable:
             run.certify()
         else:
             run.find_false_conjuncts()
+            run.find_open_parts()
         run.check_model()
     except KeyboardInterrupt:
         return run.finish(interrupted=True)
@@ -257,6 +261,15 @@ class _Run:
             self._explore(
                 {key.conjunct for key in self.cells.keys} - {*failing, *self._graph.find_inductive_subset()}
             )
+
+    def find_open_parts(self) -> None:
+        if self._fixed.refuted or self._violated:
+            return
+        cells = {key: self._view.build_cell(key) for key in self.cells.keys if key in self._graph.failures}
+        for key in [key for key, cell in cells.items() if cell.is_open and not cell.was_skipped][
+            :_SPLIT_CELLS
+        ]:
+            self._view.parts[key] = describe_open_parts(self._builder, self._trials, key)
 
     def _explore(self, names: Set[str]) -> None:
         conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})

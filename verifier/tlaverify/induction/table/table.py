@@ -49,6 +49,7 @@ class Cell:
     reads       the variables that the conjunct or the action reads.
     is_new      whether the last round had no counterexample here.
     lemma       for an open cell, the name of the LEMMA that states it in the proof module.
+    parts       for the first open cells, which parts of the goal or the action are open, in words.
     """
 
     conjunct: str
@@ -62,6 +63,7 @@ class Cell:
     reads: tuple[str, ...] = ()
     is_new: bool = True
     lemma: str = ""
+    parts: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:

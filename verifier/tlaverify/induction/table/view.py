@@ -50,6 +50,7 @@ class CellView:
         self._cells, self._fixed, self._graph = cells, cells.fixed, cells.builder.graph
         self.columns: Final = list_columns(self._graph.system)
         self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
+        self.parts: Final[dict[CellKey, tuple[str, ...]]] = {}
         self.lemmas: Final[dict[CellKey, str]] = {}
         for key in self.keys:
             self.lemmas[key] = proof.name_lemma(key, self.columns[key.column].name, {*self.lemmas.values()})
@@ -76,7 +77,7 @@ class CellView:
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)
-        cell = replace(cell, lemma=self.lemmas[key])
+        cell = replace(cell, lemma=self.lemmas[key], parts=self.parts.get(key, ()))
         if status is CellStatus.COUNTEREXAMPLE:
             is_new = key not in self._cells.last.counterexamples
             return replace(

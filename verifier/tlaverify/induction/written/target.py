@@ -7,11 +7,14 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tlaverify.check.proofs.comments import Comment
+from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.module_files import create_file, edited, replace_file, require_generated
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.induction.table.earlier_proof import find_lost_claim
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.induction.table.earlier_proof import find_lost_claim, keeps_properties
 from tlaverify.induction.table.table import InductionTable
 from tlaverify.induction.written.proof_file import is_proof_file
+from tlaverify.models.systems.read import claims
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +32,11 @@ class ProofTarget:
             require_generated(path)
         return cls(path, before)
 
+    @property
+    def is_finished(self) -> bool:
+        """Whether the file exists, and was written without an open cell."""
+        return self.before is not None and Comment.OPEN.encode() not in self.before
+
     def write(self, table: InductionTable) -> None:
         """Write the table's proof or draft.  Raises UsageProblem, also if the file has changed meanwhile."""
         text = table.proof or table.draft
@@ -37,8 +45,22 @@ class ProofTarget:
             create_file(self.path, text.encode())
             return
         earlier = self.before.decode("utf-8", "replace").replace("\r\n", "\n")
-        is_finished = Comment.OPEN not in earlier
-        if is_finished and (lost := find_lost_claim(earlier.partition("\n====")[0], table.claim)):
+        lost = self.is_finished and find_lost_claim(earlier.partition("\n====")[0], table.claim)
+        if lost and not (keeps_properties(earlier, text) and self._has_obsolete_lemmas(table)):
             message = f"{self.path} is not replaced: it proves {lost}, and the new proof does not"
             raise UsageProblem(message, "name another file with --write FILE, or delete that one")
         replace_file(self.path, self.before, edited(self.before, text))
+
+    def _has_obsolete_lemmas(self, table: InductionTable) -> bool:
+        """Whether a change of the specification has made them unreadable or false, or has led to a repair."""
+        from tlaverify.check.ledger.violations import describe_false_lemmas, models_of
+
+        roots = [Path(m.path).parent for m in table.subject.program.modules.values() if not m.library]
+        workspace = Workspace()
+        if (program := workspace.snapshot(self.path, roots).program) is None:
+            return True
+        module = program.main
+        auxiliary = auxiliary_theorems(module.node, module.source.text)
+        if not any(claim.theorem.name in auxiliary for claim in claims(module)):
+            return is_proof_file(module.source.text)  # a repair has removed the theorem that states them
+        return bool(describe_false_lemmas(module, models_of(program, workspace, roots)[0].values()))

@@ -37,6 +37,7 @@ class CounterexampleJson:
     itf: JsonObject
     action: ActionJson | None
     changed: Sequence[str]
+    new: bool
     text: str
 
 
@@ -48,6 +49,7 @@ class CellJson:
     premises: Sequence[str]
     reason: str
     lemma: str
+    parts: Sequence[str]
     bounds: Sequence[str]
     counterexample: CounterexampleJson | None
     next: Suggestion | None
@@ -101,6 +103,7 @@ class TableJson:
     conjuncts: Sequence[RowJson]
     objection: str
     proof: str | None
+    draft: str | None
     asked: int
     written: str | None
 
@@ -128,6 +131,7 @@ def describe_table(table: InductionTable, written: str | None = None) -> TableJs
         conjuncts=[_describe_row(table, row) for row in table.rows],
         objection=table.objection,
         proof=table.proof,
+        draft=table.draft,
         asked=table.asked,
         written=written,
     )
@@ -165,6 +169,7 @@ def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
         premises=cell.premises,
         reason=cell.reason,
         lemma=cell.lemma,
+        parts=cell.parts,
         bounds=cell.bounds,
         counterexample=_describe_counterexample(cell),
         next=as_suggestion(words.cell_next_step(table, cell)) if cell.is_open or cell.refutation else None,
@@ -183,6 +188,7 @@ def _describe_counterexample(cell: Cell) -> CounterexampleJson | None:
         itf=itf,
         action=_describe_action(reading.action) if reading.action else None,
         changed=[name for name, _ in reading.changed()],
+        new=cell.is_new,
         text="\n".join([headline, *words.cell_details(cell, WIDTH)]),
     )
 

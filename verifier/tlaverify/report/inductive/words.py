@@ -234,7 +234,10 @@ def step_after_writing(table: InductionTable, file: str) -> NextStep:
     if not open_ or not (table.passes or table.conclusion is Inductiveness.UNKNOWN):
         return next_step(table)
     advice = "prove them there, or add lemmas that help, and run this command again; a search may begin one"
-    return NextStep(advice, shlex.join(["verify", "prove", f"{file}!{open_[0]}"]))
+    # Unlike an id, a line also selects a theorem outside the project's paths.
+    lines = enumerate((table.draft or "").split("\n"), 1)
+    places = (f"{file}:{number}" for number, line in lines if line.split()[1:3] == [open_[0], "=="])
+    return NextStep(advice, shlex.join(["verify", "prove", next(places, file)]))
 
 
 def list_findings(table: InductionTable) -> list[Cell]:
@@ -328,6 +331,7 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
     """
     if cell.refutation is None:
         yield from ("", *wrap_text(cell.formula, width, 2, 2), "", *wrap_text(cell.reason, width, 2))
+        yield from (line for parts in cell.parts for line in wrap_text(parts, width, 2))
         if cell.status is CellStatus.HOLDS:
             yield from wrap_text(f"it holds {constants}", width, 2)
         elif cell.status is CellStatus.BOUNDED:

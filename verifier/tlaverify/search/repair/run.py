@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.check.ledger.violations import find_violations, models_of
+from tlaverify.check.ledger.violations import describe_false_lemmas, find_violations, models_of
 from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.check.proofs.recipe import recipe_of
 from tlaverify.check.session.cited import add_cited
@@ -264,6 +264,11 @@ class _ModuleRepairer:
                 return version
             return after
 
+        def prove_anew(bench: Workbench, old: Version) -> Version:
+            return regenerate(
+                bench, old, protected, lambda name: self._search(_strip_proofs(old, name), name, ())
+            )
+
         structural = (add_cases, expand_new_definitions)
         for repair in reversed(structural) if version.generated else structural:
             version = run_guarded(repair) if bench.list_suspects(version) else version
@@ -272,6 +277,13 @@ class _ModuleRepairer:
         self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
         if bench.list_suspects(version):
             self._refute(version, _FIRST_STATES, [o.step for o in bench.list_suspects(version)])
+            if false := describe_false_lemmas(version.module, self._models.values()):
+                # A theorem states these lemmas, so no edit of its steps can succeed.
+                self._notes.update(dict.fromkeys(false))
+                version = run_guarded(prove_anew)
+                if bench.list_failures(version):
+                    self._note("correct the false lemmas, and give them to verify inductive --write")
+                return remove_unused(bench, version, assumptions)
         version = run_guarded(add_citations) if bench.list_suspects(version) else version
         if bench.list_failures(version):
             from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
@@ -281,9 +293,7 @@ class _ModuleRepairer:
                 remove_needless_steps,
                 lambda b, v: repair_invariants(b, v, protected, self._search),
                 prove_open_steps,
-                lambda b, v: regenerate(
-                    b, v, protected, lambda name: self._search(_strip_proofs(v, name), name, ())
-                ),
+                prove_anew,
             )
             for search in searches:
                 version = run_guarded(search) if bench.list_failures(version) else version
