@@ -21,8 +21,9 @@ NOT_RUN = re.compile(r"<!-- not run: .+? -->\s*```\w*\n.*?```", re.DOTALL)
 TIMES = re.compile(r",? +\d+\.\d+ s( \(solvers \d+\.\d+ s\))?$", re.MULTILINE)
 
 IN_EMPTY_FOLDER = [
-    pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 0], marks=pytest.mark.slow),
+    pytest.param("README.md", "From a TLC model", [10, 0, 0, 13, 0, 0, 10, 0], marks=pytest.mark.slow),
     pytest.param("docs/tutorial.md", "", [0, 10, 0, 0, 0, 10]),
+    pytest.param("docs/quorums.md", "", [10, 10, 0, 0, 0], marks=pytest.mark.slow),
     pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.slow),
     pytest.param("docs/inductive.md", "", [10, 0, 0, 10]),
     pytest.param("docs/pluscal.md", "", [0, 0, 4, 0, 10]),
@@ -33,8 +34,8 @@ IN_EMPTY_FOLDER = [
 """The page, the start of a section's heading ("" for the whole page), and the exit codes of its commands."""
 
 IN_REPOSITORY = [
-    pytest.param("README.md", "Paxos and the Bakery", [0, 0, 0], marks=pytest.mark.slow),
-    pytest.param("docs/systems.md", "", [0], marks=pytest.mark.slow),
+    pytest.param("README.md", "Paxos and the Bakery", [0], marks=pytest.mark.slow),
+    pytest.param("docs/systems.md", "", [0, 0, 0], marks=pytest.mark.slow),
 ]
 
 
