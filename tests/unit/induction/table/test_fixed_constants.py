@@ -66,7 +66,7 @@ def test_the_verdict_names_what_is_fixed(ask: Ask) -> None:
         (r"N \in 1..5", "N = 2", "", 10),
         (r"N \in 1..5", "N = 2", "--fixed-constants", 0),
         (r"N \in 1..5", "N = 5", "--fixed-constants", 10),
-        (r"N \in 1..5", "N = 0", "--fixed-constants", 2),
+        (r"N \in 1..5", "N = 0", "--fixed-constants", 4),
         (r"N \in Nat", "", "--fixed-constants", 11),
         (r"N \in Nat", "N = 2", "", 10),
         (r"N = CHOOSE n \in {2, 5} : TRUE", "", "--fixed-constants", 11),

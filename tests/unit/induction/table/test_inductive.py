@@ -165,7 +165,7 @@ def test_only_the_cells_that_depend_on_a_change_are_asked_again(capsys: Capture)
     ]
     assert asked(capsys, *words)["asked"] == 0
     row = 3 + 1  # three actions and their QED
-    whole = 2 + 3  # Init and stuttering, and the theorems about the whole candidate
+    whole = 2 + 4  # Init and stuttering, and the theorems about the whole candidate
     edit("Counters.tla", "Top == x <= N", "Top == x < N + 1")
     assert asked(capsys, *words)["asked"] == row + whole
     edit("Counters.tla", "Middle == y <= x", "Middle == y < x + 1")
@@ -433,7 +433,7 @@ def test_protocols(
     assert first["exit"] == 0 and run(["all", first["written"], "--jobs", "1", "--no-cache"]) == 0
     edit(module, *change)
     again = asked(capsys, *words)
-    assert again["exit"] == 0 and 0 < 4 * again["asked"] < first["asked"]
+    assert again["exit"] == 0 and 0 < 3 * again["asked"] < first["asked"]
     edit(module, *twin)
     assert "counterexample" in open_cells(asked(capsys, *words)).values()
 

@@ -10,6 +10,7 @@ from tlaverify.check.session.find_model import resources_of
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+from tlaverify.induction.table.reachable import ranges_over_numbers
 from tlaverify.induction.table.table import ModelOutcome
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
@@ -22,6 +23,8 @@ _BRIEF_SECONDS: Final = 0.5
 
 The user runs this command after each edit.
 """
+_FEW_STATES: Final = 20
+"""A check that quantifies over all numbers can take a twentieth of a second in each state."""
 
 
 def check_in_model(
@@ -58,7 +61,8 @@ def check_in_model(
     is_covered = proofs and not any(proof.gap for proof in proofs.values())
     if max_states is None and is_covered and not has_assertions(context.subject):
         paced = PacedExploration(exploration, MAX_STATES)
-        paced.explore(MAX_STATES, _BRIEF_SECONDS)
+        is_slow = any(ranges_over_numbers(check, subject.system) for check in checks)
+        paced.explore(_FEW_STATES if is_slow else MAX_STATES, _BRIEF_SECONDS)
         max_states, notes = paced.limit, paced.list_notes()
     exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
     answers = [ModelAnswer(check, finding) for check, finding in exploration.problems().items()]

@@ -47,7 +47,7 @@ def find_violations(
     def show_status(*_: object) -> None:
         context.status("exploring small instances")
 
-    unbounded = [check for check in checks if _ranges_over_numbers(check, system)]
+    unbounded = [check for check in checks if ranges_over_numbers(check, system)]
     bounded = [check for check in checks if check not in unbounded]
     for group, limit in ((bounded, max_states), (unbounded, max(max_states // _UNBOUNDED_DIVISOR, 1))):
         if group and context.subject.model is not None:
@@ -69,7 +69,7 @@ def _check_model(
         opened.exploration.finish(limit, {})
 
 
-def _ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
+def ranges_over_numbers(check: Check, system: TransitionSystem) -> bool:
     assert check.formula is not None
     terms = (t for whole in reached([check.formula], system.own) for t in subterms(whole))
     domains = (b.domain for t in terms if isinstance(t, Bind) for b in t.bounds if b.domain is not None)
