@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
-from tlaverify.induction.finite.problem import FixedSystem, State
+from tlaverify.induction.finite.problem import FixedSystem, State, list_tlc_operators
 from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollEvent, UnrollTask, unroll
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -31,7 +31,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.overrides.table import Effect, override_of
+from tlaverify.models.states.overrides.table import override_of
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import Trace, action_between
@@ -76,11 +76,11 @@ class SymbolicExploration(Exploration):
         terms = self._evaluated_terms(replace(finite, symmetry=None, view=None))
         if why := stub_problem(terms, definitions, instance.replaced):
             self._add_problem(MODEL, why, (HOISTING_HINT, FREE_CHOICE))
+        for name in list_tlc_operators(terms, instance, definitions):
+            self._add_problem(MODEL, f"--symbolic cannot evaluate {name} as TLC does")
         for symbol in symbols_under(terms, definitions):
             row = None if symbol in instance.replaced else override_of(symbol)
-            if row and (row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT)):
-                self._add_problem(MODEL, f"--symbolic cannot evaluate {symbol.name} as TLC does")
-            elif row and row.differs:
+            if row and row.differs:
                 self._warn(
                     f"--symbolic uses the definition of {symbol.name}", f"without it, {row.differs}", "note"
                 )
@@ -97,14 +97,15 @@ class SymbolicExploration(Exploration):
             replaced=finite.replaced_in(formulas.values()),
             constraints=(*finite.constraints, *finite.action_constraints),
         )
+        fixed = FixedSystem.of(finite.instance, terms, self._options)
         self._task = UnrollTask(
-            FixedSystem.of(finite.instance, terms, self._options),
-            system.init,
-            system.next,
-            invariants=formulas,
+            fixed,
+            fixed.rename(system.init),
+            fixed.rename(system.next),
+            invariants={name: fixed.rename(formula) for name, formula in formulas.items()},
             depth=self._depth,
-            constraints=tuple(finite.constraints.values()),
-            action_constraints=tuple(finite.action_constraints.values()),
+            constraints=tuple(map(fixed.rename, finite.constraints.values())),
+            action_constraints=tuple(map(fixed.rename, finite.action_constraints.values())),
         )
 
     def finish(
@@ -145,7 +146,9 @@ class SymbolicExploration(Exploration):
             for step in pairwise(found.states)
         )
         states = tuple({v: state[v] for v in fixed.variables} for state in found.states)
-        return Trace(instance, self._task.invariants[found.name], states, tuple(actions))
+        formula = self._invariants[found.name].formula
+        assert formula is not None
+        return Trace(instance, formula, states, tuple(actions))
 
     def _name_step(self, instance: Instance, meaning: Interpretation, step: Sequence[State]) -> ActionTaken:
         for number, action in enumerate(self._system.actions):

@@ -53,7 +53,7 @@ def pick_element(grounder: Grounder, members: Symbolic, most: int | None = None)
     if space is not None and is_large and space.op == "filter":
         return pick_element(grounder, space.parts[0], most if space.most is None else space.most)
     if space is not None and is_large and space.op == "\\cup":
-        parts = [part for part in space.parts if estimate_size(grounder, part)]
+        parts = _list_united(grounder, members)
         return pick_among(grounder, [pick_element(grounder, part, most) for part in parts])
     elements, defined = grounder.list_elements(members)
     return or_undefined(grounder.combine.restrict(pick_among(grounder, [e for e, _ in elements]), defined))
@@ -126,12 +126,12 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
 
 
 def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:
+    """The parts of a union, without the empty ones.  An undefined part has no size either, but must stay."""
     space = as_space(grounder, members)
-    if space is None or space.op != "\\cup":
-        return [members]
-    return [
-        kind for part in space.parts if estimate_size(grounder, part) for kind in _list_united(grounder, part)
-    ]
+    if space is not None and space.op == "\\cup":
+        return [kind for part in space.parts for kind in _list_united(grounder, part)]
+    is_empty = not estimate_size(grounder, members) and grounder.list_elements(members) == ([], TRUE)
+    return [] if is_empty else [members]
 
 
 def _pick_function(grounder: Grounder, space: Space, most: int | None) -> Symbolic:

@@ -9,6 +9,8 @@ from typing import Any
 import pytest
 from dask_cluster import running_scheduler
 
+from tlaverify.frontends.cli.start import run
+
 Ask = Callable[[str], Any]
 
 
@@ -165,3 +167,45 @@ def test_workers_and_a_cluster_give_equal_results(ask: Ask, tmp_path: Path) -> N
     with running_scheduler(tmp_path) as cluster:
         cluster.worker("--no-nanny")
         assert ask(f"{question} --jobs 2 --cluster {cluster.address}")["cells"] == alone
+
+
+@pytest.mark.parametrize(
+    ("text", "replaced", "code"),
+    [
+        (r"R == 0..2 Next == x' = x + 1 Inv == x \in Nat", "Nat <- R", 10),
+        (r"R == 0..2 Next == x' \in Nat Inv == x \in 0..2", "Nat <- R", 0),
+        (r"R(S) == 7 Next == x' = Cardinality({x}) Inv == x \in 0..2", "Cardinality <- R", 10),
+        (r"R(S) == {<<0>>} Next == x' = 1 Inv == x \in 0..1 /\ <<x>> \in Seq(0..1)", "Seq <- R", 10),
+    ],
+)
+def test_the_model_may_replace_a_standard_operator(ask: Ask, text: str, replaced: str, code: int) -> None:
+    assert ask(write(f"Init == x = 0 {text}", replaced) + " --fixed-constants")["exit"] == code
+    assert run(["check", "M.tla", "--inv", "Inv", "--symbolic", "--depth", "4", "--jobs", "1"]) == code
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        r"""Init == x = [k |-> 0] Next == x' \in [k : Nat] \cup <<>>[1] Inv == x \in [k : Int]""",
+        r"INSTANCE TLC Init == x = 0 Next == x' = RandomElement(1..2) - RandomElement(1..2) Inv == x \in {0}",
+        r"""Init == x \in Nat /\ \A n \in Nat : n < x Next == x' = x Inv == x \in Nat""",
+        r"""ASSUME 1 = 2 Init == x = 0 Next == x' = x Inv == x \in Nat""",
+        r"""VARIABLE y
+Init == x = <<0>> /\ y = [a |-> <<>>, b |-> << <<>> >>]
+Grow == IF Len(y.b[1]) < 2 THEN [y EXCEPT !.b[1] = Append(@, 0)] ELSE [y EXCEPT !.a = <<0, 0>>]
+Next == x' = x /\ Len(x) = 1 /\ y' = Grow
+Inv == /\ x \in Seq({0}) /\ Len(x) <= 1 /\ Len(y.a) <= 1
+       /\ y \in [a : Seq({0}), b : [IF Len(x) = 0 THEN {} ELSE DOMAIN x -> Seq({0})]]
+       /\ y \in [a : Seq({0}), b : Seq(Seq({0}))]""",
+    ],
+    ids=["undefined part", "random", "no initial state", "false assumption", "length of another sequence"],
+)
+def test_what_the_circuit_cannot_know_does_not_pass(ask: Ask, text: str) -> None:
+    assert ask(f"{write(text)} --fixed-constants")["exit"] in (10, 11)
+
+
+@pytest.mark.parametrize(("top", "code"), [(999, 0), (1000, 10)])
+def test_an_initialiser_may_allow_many_constants(ask: Ask, top: int, code: int) -> None:
+    constants = rf"CONSTANTS N, F CInit == N \in Nat /\ N <= {top} /\ F \in [1..9 -> 0..N]"
+    question = write(rf"{constants} Init == x = 0 Next == x' = F[7] Inv == x \in 0..999")
+    assert ask(f"{question} --cinit CInit --fixed-constants")["exit"] == code

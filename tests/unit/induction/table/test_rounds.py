@@ -108,3 +108,10 @@ def test_view_changes_from_the_first_counterexample_to_the_gate(ask: Ask) -> Non
     Path("ViewChange.cfg").unlink()  # exploring it takes longer than the proof
     for command in ("update", "check"):
         assert run(["ledger", command, last["written"], "--jobs", "1"]) == 0
+
+
+@pytest.mark.parametrize("text", ["AXIOM Odd == Form = {}", "LEMMA Bad == FALSE\nUSE Bad", "USE FALSE"])
+def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
+    edit(ask("Desk.tla --write")["written"], "\\* An open cell", f"{text}\n\\* An open cell")
+    found = ask("Desk.tla")
+    assert found["exit"] != 0 and not found["cells"] and "no cell" in found["diagnostics"][0]["message"]

@@ -17,11 +17,11 @@ from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
 from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
-from tlaverify.encodings.finite.symbolic import ALWAYS, Ternary, or_undefined
+from tlaverify.encodings.finite.symbolic import Ternary, or_undefined
 from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
 from tlaverify.induction.finite.states import make_state
-from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.circuits import CircuitSolver
 from tlaverify.solvers.minimal import bisect
@@ -104,6 +104,12 @@ class CellsTask:
 
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
     """Yield the conjunct, the column and the answer of each cell.  They depend only on the task."""
+    rename = task.system.rename
+    invariant, primed = (
+        {name: rename(f) for name, f in own.items()} for own in (task.invariant, task.primed)
+    )
+    columns = tuple(column._replace(formula=rename(column.formula)) for column in task.columns)
+    task = replace(task, invariant=invariant, primed=primed, columns=columns)
     encodings: dict[tuple[Precision, Limits, bool], _Encoding] = {}
 
     def encode(precision: Precision, limits: Limits, is_initial: bool) -> _Encoding:
@@ -207,8 +213,9 @@ class _Encoding:
 
     def _assume_invariant(self) -> SymbolicStep:
         task, variables = self._task, self._system.variables
+        assumed = self._system.pick_constants(self.grounder)
         if self._is_initial:
-            return SymbolicStep(ALWAYS, {})
+            return SymbolicStep(assumed, {})
         guard, typed = make_state(self._system, self.grounder, [*task.invariant.values()])
         self._sizes = list(self.grounder.memberships)
         self._untyped = [variable.name for variable in variables if variable not in typed]
@@ -216,7 +223,7 @@ class _Encoding:
         self._premises = {
             name: self._ground(formula, state).holds for name, formula in task.invariant.items()
         }
-        return SymbolicStep(guard, state)
+        return SymbolicStep(self.grounder.combine.all_of((assumed, guard)), state)
 
     def _take_step(self, column: ColumnTask) -> tuple[SymbolicStep, ModelSearch, bool]:
         """The step, a solver that asserts it, and whether it may be enabled."""
@@ -229,9 +236,22 @@ class _Encoding:
             search = ModelSearch(self.grounder, self._system.budget)
             for guard in (self._before.guard, step.guard):
                 search.solver.require(-guard.fails if self.grounder.is_exact else guard.holds)
-            is_enabled = not self._is_initial or search.solver.is_satisfiable() is not False
+            is_enabled = not self._is_initial or self._may_have_state(column, step, search)
             self._column = column.number, step, search, is_enabled
         return self._column[1:]
+
+    def _may_have_state(self, column: ColumnTask, step: SymbolicStep, search: ModelSearch) -> bool:
+        """A model of Init is not enough, as it may have wrong witnesses for a quantifier."""
+
+        def confirm(model: Assignment) -> bool | None:
+            state = decode_state(step.state, model) | self._read_constants(model)
+            meaning = self._system.interpret(state, None, search.read_witnesses(model))
+            return evaluate_claim(column.formula, meaning) is True or None
+
+        return search.find([], confirm) is not NoModel.UNSATISFIABLE
+
+    def _read_constants(self, model: Assignment) -> dict[Symbol, Value]:
+        return decode_state({c: self.grounder.constants[c] for c in self._system.unknowns}, model)
 
     def _solve(self, column: ColumnTask, name: str) -> FiniteAnswer | None:
         grounder = self.grounder
@@ -294,7 +314,11 @@ class _Encoding:
         assert self._before is not None
         before, after = decode_state(self._before.state, model), decode_state(step.state, model)
         found = ConfirmedStep(after, {}, ()) if self._is_initial else ConfirmedStep(before, after, ())
-        found = replace(found, witnesses=search.read_witnesses(model))
+        found = replace(
+            found,
+            before={**found.before, **self._read_constants(model)},
+            witnesses=search.read_witnesses(model),
+        )
         self.doubt = find_flaw(self._task, column, name, found)
         return None if self.doubt else found
 
@@ -304,7 +328,7 @@ def find_flaw(task: CellsTask, column: ColumnTask, name: str, step: ConfirmedSte
     meaning = task.system.interpret(step.before, step.after, step.witnesses)
     goal = task.invariant[name] if column.number == 0 else builtin("'", task.invariant[name])
     assumed = [] if column.number == 0 else task.invariant.values()
-    for formula in (column.formula, builtin("~", goal), *assumed):
-        if (value := evaluate_claim(formula, meaning)) is not True:
+    for formula in (column.formula, builtin("~", goal), *assumed, *task.system.assumed):
+        if (value := evaluate_claim(task.system.rename(formula), meaning)) is not True:
             return value.reason if isinstance(value, Undefined) else "it needs another choice or witness"
     return ""

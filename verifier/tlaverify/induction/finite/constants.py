@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from textwrap import shorten
 from typing import Final
 
@@ -26,6 +26,7 @@ from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.context import ContextFact
+from tlaverify.solvers.schedule.options import Options
 
 _MAX_VALUATIONS: Final = 16
 """If the assumptions allow no more values than this, all of them are checked."""
@@ -46,6 +47,8 @@ class FixedConstants:
     model        the name of the TLC configuration that gives the values; else empty.
     replaced     the definitions that this configuration replaces.
     failure      why there are no instances.
+    unknowns     a set for each constant that ``--cinit`` leaves to the solver.  Later sets may use earlier
+                 ones.
     """
 
     instances: tuple[Instance, ...] = ()
@@ -53,6 +56,7 @@ class FixedConstants:
     model: str = ""
     replaced: tuple[str, ...] = ()
     failure: str = ""
+    unknowns: Mapping[Symbol, Term] = field(default_factory=dict)
 
     @property
     def is_given(self) -> bool:
@@ -63,6 +67,8 @@ class FixedConstants:
         """``N = 3, Op = {x, y}``; empty if the module has no constants."""
         if len(self.instances) > 1:
             return f"all {len(self.instances)} choices of the constants"
+        if self.unknowns:
+            return f"all {', '.join(constant.name for constant in self.unknowns)} that the assumptions allow"
         values = [pair for instance in self.instances for pair in _show_constants(instance)]
         text = ", ".join(
             f"{name} = {shorten(value, 50, placeholder=' ...')}" for name, value in values if name != value
@@ -80,12 +86,17 @@ def _show_constants(instance: Instance) -> Iterator[tuple[str, str]]:
 
 
 def choose_constants(
-    system: TransitionSystem, model: TlcModel | None, formula: Term, only_model: bool
+    system: TransitionSystem,
+    model: TlcModel | None,
+    formula: Term,
+    only_model: bool,
+    has_initialiser: bool = False,
 ) -> FixedConstants:
     """All values that the assumptions allow if they are few, else the model's, else small ones.
 
     formula     what is checked.
     only_model  whether the question is about the model.  Raises DiagnosticError if it then does not fit.
+    has_initialiser  whether ``--cinit`` describes the model.  It may allow many values.
     """
     if not (model and only_model) and (allowed := _list_allowed(system, {})):
         return FixedConstants(allowed, is_complete=True)
@@ -95,6 +106,8 @@ def choose_constants(
         except DiagnosticError:
             if only_model:
                 raise
+    if only_model and has_initialiser and (unknowns := _find_unknowns(system)):
+        return FixedConstants((Instance(system, {}, in_order=True),), is_complete=True, unknowns=unknowns)
     try:
         return FixedConstants(small_instances(system, _SMALL_SIZE, explores=False)[:1])
     except NotExplored as error:
@@ -134,9 +147,9 @@ def _read_model(system: TransitionSystem, model: TlcModel, formula: Term) -> Fix
             return FixedConstants(allowed, model=model.name)
         raise
     instance = finite.instance
-    definitions = {**system.definitions, **instance.definitions}
     for assumed in dict.fromkeys((*system.assumed, *instance.system.assumed)):
-        if truth(assumed, interpret_instance(instance, definitions)) is False:
+        fixed = FixedSystem.of(instance, [assumed], Options(), system.definitions)
+        if truth(fixed.rename(assumed), fixed.interpret({}, None, ())) is False:
             message = f"the assumption {shorten(show(assumed, ONE_LINE), 80)} is false in {model.name}"
             raise error_at("configuration", message, model.place)
     if finite.other_behaviours:
@@ -176,20 +189,37 @@ def _list_allowed(system: TransitionSystem, given: _Values) -> tuple[Instance, .
     return () if len(found) > _MAX_VALUATIONS else tuple(Instance(system, v, in_order=True) for v in found)
 
 
+def _find_unknowns(system: TransitionSystem) -> dict[Symbol, Term]:
+    """A set for each constant; none unless the assumptions give one to all."""
+    parts = (part for formula in system.assumed for part in all_conjuncts(formula, system.own))
+    ranges = [pair for part in parts for pair in _list_ranges(unfold_head(part, system.own), system)]
+    ranges.sort(key=lambda pair: not is_builtin(pair[1], "{}"))  # ``N = 4`` says more than ``N \in Nat``
+    found: dict[Symbol, Term] = {}
+    while ready := [
+        (c, s) for c, s in ranges if c not in found and _list_constants(s, system) <= found.keys()
+    ]:
+        found.update(ready[:1])
+    return found if len(found) == len(system.constants) else {}
+
+
 def _list_constants(term: Term, system: TransitionSystem) -> set[Symbol]:
     return {symbol for symbol in symbols_in(term, system.definitions) if symbol.kind is Kind.CONSTANT}
 
 
-def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iterator[list[_Values]]:
-    r"""For ``C = e``, ``C \in S`` or ``C \subseteq S``, yield the extensions of the values to C."""
+def _list_ranges(part: Term, system: TransitionSystem) -> Iterator[tuple[Symbol, Term]]:
+    r"""For ``C = e``, ``C \in S`` or ``C \subseteq S``, yield C with the set of its values."""
     if not is_builtin_of(part, ("=", "\\in", "\\subseteq")):
         return
     for left, right in (part.args, part.args[::-1]) if is_builtin(part, "=") else (part.args,):
-        constant = next((c for c in system.constants if not c.arity and ref(c) == left), None)
-        if constant is None or constant in values or not _list_constants(right, system) <= values.keys():
-            continue
         members = {"=": builtin("{}", right), "\\subseteq": builtin("SUBSET", right)}.get(part.op.name, right)
-        if isinstance(listed := _evaluate_exactly(members, system, values), frozenset):
+        yield from ((c, members) for c in system.constants if not c.arity and ref(c) == left)
+
+
+def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iterator[list[_Values]]:
+    """Yield the extensions of the values to a constant whose range this assumption lists."""
+    for constant, members in _list_ranges(part, system):
+        is_ready = constant not in values and _list_constants(members, system) <= values.keys()
+        if is_ready and isinstance(listed := _evaluate_exactly(members, system, values), frozenset):
             yield [{**values, constant: value} for value in ORDER.sorted(listed)]
 
 

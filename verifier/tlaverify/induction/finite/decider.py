@@ -64,6 +64,11 @@ class CellDecider:
         """Whether a cell that holds for these constants needs no proof."""
         return self.only_model or self.constants.is_complete
 
+    @property
+    def kept(self) -> tuple[str, ...]:
+        """The definitions that must not be split, because the question is about their replacements."""
+        return self.constants.replaced if self.only_model else ()
+
     def decide(
         self,
         invariant: Mapping[str, Term],
@@ -140,6 +145,8 @@ class CellDecider:
         systems = []
         for instance in self.constants.instances:
             system = FixedSystem.of(instance, terms, self.prover.options, self.system.definitions)
+            if self.constants.unknowns:
+                system = replace(system, unknowns=self.constants.unknowns, assumed=tuple(self.system.assumed))
             sizes = {v: evaluate(size, system.interpret({}, None, ())) for v, size in self.generated.items()}
             systems.append(
                 replace(system, generated={v: n for v, n in sizes.items() if isinstance(n, int) and n > 0})
@@ -191,7 +198,7 @@ class CellDecider:
         written = {
             symbol: own for symbol, own in self.system.module.definitions.items() if symbol not in constants
         }
-        return replace(system, constants=constants, definitions={**written, **kept})
+        return replace(system, constants=constants, definitions={**kept, **written}, aliases={})
 
 
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:

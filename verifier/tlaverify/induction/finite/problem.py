@@ -8,17 +8,20 @@ from textwrap import shorten
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import Circuit
+from tlaverify.encodings.finite.elements import pick_element
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
-from tlaverify.encodings.finite.symbolic import TooLarge
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
+from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Num, Str, Symbol, Term
+from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.values import ORDER, Order, Value
 from tlaverify.models.evaluate.work import OutOfFuel
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.solvers.schedule.options import Options
 
 State = Mapping[Symbol, Value]
@@ -42,6 +45,9 @@ class FixedSystem:
     budget       a factor on the solver's work for each query.
     memory       the MiB that a circuit may take.
     generated    for each variable that the user draws with ``Gen(n)``, the n.
+    aliases      a new symbol for each standard operator that the model replaces, as in ``Nat <- Few``.  The
+                 encoder and the evaluator would compute the standard one without asking for its definition.
+    unknowns     a set for each constant whose value the solver chooses, such that ``assumed`` holds.
     """
 
     variables: tuple[Symbol, ...]
@@ -51,6 +57,9 @@ class FixedSystem:
     budget: float = 1.0
     memory: int = 2048
     generated: Mapping[Symbol, int] = field(default_factory=dict)
+    aliases: Mapping[Symbol, Symbol] = field(default_factory=dict)
+    unknowns: Mapping[Symbol, Term] = field(default_factory=dict)
+    assumed: tuple[Term, ...] = ()
 
     @classmethod
     def of(
@@ -63,9 +72,40 @@ class FixedSystem:
         """The part of an instance that these terms need.  ``more``: definitions that its module lacks."""
         every = {**(more or {}), **instance.system.definitions, **instance.replaced}
         known = {symbol: own for symbol, own in every.items() if symbol not in instance.constants}
-        used = {symbol: known[symbol] for symbol in symbols_under(terms, known) if symbol in known}
-        fixed = cls(instance.system.variables, used, instance.constants, instance.order)
-        return replace(fixed, budget=options.budget, memory=options.memory or fixed.memory)
+        library = library_modules()
+        given = (
+            s
+            for s in (*instance.replaced, *instance.constants)
+            if s.kind is Kind.BUILTIN or s.scope in library
+        )
+        aliases = {s: Symbol(s.name, Kind.DEFINED, s.arity, s.level, "the model") for s in given}
+        fixed = cls(instance.system.variables, {}, {}, instance.order, aliases=aliases)
+        used = {}
+        for symbol in filter(known.__contains__, symbols_under(terms, known)):
+            own, name = known[symbol], aliases.get(symbol, symbol)
+            is_native = symbol not in instance.replaced and override_of(symbol) is not None
+            used[name] = (
+                replace(own, symbol=name, body=fixed.rename(own.body)) if aliases and not is_native else own
+            )
+        constants = {aliases.get(symbol, symbol): value for symbol, value in instance.constants.items()}
+        return replace(
+            fixed,
+            definitions=used,
+            constants=constants,
+            budget=options.budget,
+            memory=options.memory or fixed.memory,
+        )
+
+    def rename(self, term: Term) -> Term:
+        """A formula of the module, with the aliases.  Every formula must pass through here."""
+        if not self.aliases:
+            return term
+        term = map_children(term, self.rename)
+        return (
+            Apply(self.aliases[term.op], term.args)
+            if isinstance(term, Apply) and term.op in self.aliases
+            else term
+        )
 
     def make_grounder(self, precision: Precision, limits: Limits) -> Grounder:
         written = [term for definition in self.definitions.values() for term in subterms(definition.body)]
@@ -83,10 +123,30 @@ class FixedSystem:
         grounder.limits, grounder.work.order = limits, self.order
         return grounder
 
+    def pick_constants(self, grounder: Grounder) -> Ternary:
+        """Give the grounder the unknown constants, and return the condition on them.  Raises TooLarge."""
+        for constant, members in self.unknowns.items():
+            grounder.constants[constant] = pick_element(
+                grounder, or_undefined(grounder.value(members, {}, grounder.nowhere))
+            )
+        return grounder.combine.all_of(grounder.formula(f, {}, grounder.nowhere) for f in self.assumed)
+
     def interpret(self, state: State, after: State | None, witnesses: tuple[Value, ...]) -> Interpretation:
         """One of the meanings that TLA+ allows: TLC's, in which values of different kinds differ, too."""
-        meaning = Interpretation(self.constants, state, after, self.definitions, witnesses=witnesses)
+        constants = {**self.constants, **{c: state[c] for c in self.unknowns if c in state}}
+        meaning = Interpretation(constants, state, after, self.definitions, witnesses=witnesses)
         return replace(meaning, order=self.order, apart=True, first_arm=True)
+
+
+def list_tlc_operators(
+    terms: Iterable[Term], instance: Instance, definitions: Mapping[Symbol, Definition]
+) -> list[str]:
+    """The operators, such as RandomElement, whose definitions do not say what TLC computes."""
+    used = (symbol for symbol in symbols_under(terms, definitions) if symbol not in instance.replaced)
+    rows = ((symbol.name, override_of(symbol)) for symbol in used)
+    return [
+        n for n, row in rows if row and (row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT))
+    ]
 
 
 def describe_overflow(error: BaseException, whole: Term, grounder: Grounder) -> str:

@@ -21,14 +21,16 @@ from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, Symbolic
 from tlaverify.encodings.finite.symbolic import ALWAYS, OpaqueSequence, Symbolic, SymbolicInt, TooLarge
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.solvers.circuits import CircuitSolver
 
 _MAX_LENGTH: Final = 16
 """A larger bound on a length is not used: the circuit of a sequence operator is quadratic in it."""
 
-_Lengths = Callable[[Symbol], int | OpaqueSequence | None]
+_Lengths = Callable[[Term], int | OpaqueSequence | None]
 
 
 def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]) -> SymbolicStep:
@@ -39,7 +41,7 @@ def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]
         for part in all_conjuncts(f, system.definitions)
     ]
     lengths = cache(partial(_bound_lengths, system, parts))
-    return _assign_variables(system, grounder, parts, lambda variable: lengths().get(variable))
+    return _assign_variables(system, grounder, parts, lambda part: lengths().get(part))
 
 
 def _assign_variables(
@@ -50,7 +52,7 @@ def _assign_variables(
     while len(state) < len(system.variables):
         if typed := _find_smallest_type(system, grounder, parts, state):
             variable, members, part = typed
-            grounder.bound_length = partial(lengths, variable)
+            grounder.bound_length = partial(lengths, part)
             grounder.generated = system.generated.get(variable)
             try:
                 state = {**state, variable: pick_element(grounder, members)}
@@ -95,8 +97,8 @@ def _execute_first(builder: StepBuilder, parts: Sequence[Term], state: SymbolicS
     return None
 
 
-def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Symbol, int]:
-    """Prove from conjuncts such as ``Len(q) <= N`` how long the sequences in each variable can be.
+def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Term, int]:
+    """Prove from conjuncts such as ``Len(q) <= N`` how long the sequences of each type conjunct can be.
 
     In this state, a sequence has only a length.  All else that is said about it may be true.
     """
@@ -104,18 +106,19 @@ def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Symbol, i
     if not about_lengths:
         return {}
     grounder = system.make_grounder(Precision.EXACT, Limits())
-    lengths: dict[Symbol, list[SymbolicInt]] = {}
+    lengths: dict[Term, list[SymbolicInt]] = {}
 
-    def make_opaque(variable: Symbol) -> OpaqueSequence:
-        lengths.setdefault(variable, []).append(SymbolicInt(grounder.circuit.new_integer()))
-        return OpaqueSequence(lengths[variable][-1])
+    def make_opaque(part: Term) -> OpaqueSequence:
+        lengths.setdefault(part, []).append(SymbolicInt(grounder.circuit.new_integer()))
+        return OpaqueSequence(lengths[part][-1])
 
     def is_at_most(low: int | SymbolicInt, high: int | SymbolicInt) -> Lit:
         return compare_numbers(grounder.combine, "<=", low, high)
 
+    assumed = system.pick_constants(grounder)
     frame = SymbolicFrame(_assign_variables(system, grounder, parts, make_opaque).state, None)
     solver = CircuitSolver(grounder.circuit, system.budget)
-    solver.require(*(is_at_most(0, length) for own in lengths.values() for length in own))
+    solver.require(assumed.holds, *(is_at_most(0, length) for own in lengths.values() for length in own))
     for part in parts:
         if part in about_lengths or not isinstance(part, Bind):  # quantifiers cost most, and seldom help
             with suppress(TooLarge):
@@ -123,12 +126,14 @@ def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Symbol, i
     if grounder.cuts:
         return {}
     bounds = {}
-    for variable, own in lengths.items():
+    for part, own in lengths.items():
+        if any(s.kind is Kind.VARIABLE for s in symbols_under([*children(part)][1:], system.definitions)):
+            continue  # in a real state, such a type may have more sequences than here
         for bound in range(_MAX_LENGTH, -1, -1):
             if (
                 solver.is_satisfiable([-grounder.circuit.and_([is_at_most(n, bound) for n in own])])
                 is not False
             ):
                 break
-            bounds[variable] = bound
+            bounds[part] = bound
     return bounds

@@ -106,7 +106,11 @@ class _Unrolling:
         open_ = {**task.invariants, **task.steps}
         for depth in range(task.depth + 1):
             self._add_step(task.next if depth else task.init)
-            if not depth and solver.is_satisfiable() is False:
+            if (
+                not depth
+                and self._search.find([], partial(self._replay, "", builtin("FALSE")))
+                is NoModel.UNSATISFIABLE
+            ):
                 raise _Stop(NO_INITIAL_STATE)
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):

@@ -13,12 +13,15 @@ from tlaverify.induction.premises.shapes import find_domain, list_assigned, list
 from tlaverify.induction.premises.types_from_states import read_typing
 from tlaverify.induction.problem.types import INDICES, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
+from tlaverify.induction.table.start import list_generated
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.modelcheck.warnings import stub_problem
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
 def find_missing_types(
@@ -30,7 +33,9 @@ def find_missing_types(
     Raises KeyboardInterrupt.
     """
     system = decider.system
-    typed = list_typed(system, candidate)
+    parts = (unfold_head(part, system.own) for part in all_conjuncts(candidate, system.own))
+    fixed = {p.args[0] for p in parts if is_builtin(p, "=") and not variables_in(p.args[1], system.own)}
+    typed = {*list_typed(system, candidate), *(v for v in system.variables if ref(v) in fixed)}
     sources = _TypeSources(subject, system, candidate)
     guesses = {v: sources.list_guesses(v) for v in system.variables if v not in typed}
     current = {v: first for v, own in guesses.items() if (first := next(own, None))}
@@ -63,7 +68,7 @@ def _find_refuted(
         if decision.meaning is not None:
             refuted.add(key.conjunct)
 
-    decider.decide(invariant, keys, note, is_brief=not decider.is_decisive)
+    decider.decide(invariant, keys, note, is_brief=True)
     return [variable for variable in variables if variable.name in refuted]
 
 
@@ -87,11 +92,14 @@ class _TypeSources:
     def _list_all(self, variable: Symbol) -> Iterator[Term | None]:
         system = self._system
         yield _state_type(variable, read_shape(system, ref(variable), self._candidate))
+        start = all_conjuncts(self._subject.step_start or builtin("TRUE"), system.own)
+        yield from (part for part in start if is_builtin(part, "\\in") and part.args[0] == ref(variable))
         for formula in self._type_invariants:
             yield list_typed(system, formula).get(variable)
             yield _state_type(variable, read_shape(system, ref(variable), formula))
         annotated = self._read_annotation(variable)
-        if annotated is not None and _has_infinite_subsets(annotated):  # no circuit is exact for those
+        # No circuit is exact for infinite subsets, unless the user has bounded them.
+        if annotated and _has_infinite_subsets(annotated) and variable not in list_generated(self._subject):
             yield self.infer(variable)
         yield _state_type(variable, annotated)
         yield self.infer(variable)

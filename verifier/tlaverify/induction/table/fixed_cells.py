@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
+from tlaverify.induction.finite.constants import choose_constants
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
+from tlaverify.induction.finite.problem import list_tlc_operators
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.premises.shapes import list_typed
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
+from tlaverify.induction.table.start import list_generated
+from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Term
@@ -108,3 +114,24 @@ class FixedCells:
         elif decision.answer.result is not FiniteResult.UNKNOWN or key not in self.answers:
             self.answers[key] = decision.answer
         self.on_answer()
+
+
+def make_decider(context: QuestionContext, invariant: Term, only_model: bool) -> CellDecider:
+    """Choose the constants, and split Next.  Raises DiagnosticError if the model does not fit."""
+    subject, system = context.subject, context.assume_model()[0]
+    constants = choose_constants(system, subject.model, invariant, only_model, bool(subject.initialiser))
+    for instance in constants.instances[:1] if only_model else ():
+        terms, definitions = (
+            [system.init, system.next, invariant],
+            {**system.definitions, **instance.replaced},
+        )
+        if names := list_tlc_operators(terms, instance, {**instance.system.definitions, **definitions}):
+            message = f"--fixed-constants cannot evaluate {names[0]} as TLC does"
+            raise error_at("free-choice", message, system.place, hints=("leave out this flag",))
+    decider = CellDecider(
+        system, constants, context.prover, only_model, list_generated(subject) if only_model else {}
+    )
+    definitions = {
+        symbol: own for symbol, own in system.definitions.items() if symbol.name not in decider.kept
+    }
+    return replace(decider, system=with_finer_actions(system, definitions))

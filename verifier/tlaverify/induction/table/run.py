@@ -13,7 +13,6 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
-from tlaverify.induction.finite.constants import choose_constants
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey
@@ -22,17 +21,18 @@ from tlaverify.induction.graph.prover import UNREADABLE
 from tlaverify.induction.graph.trials import explain_failure
 from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.missing_assumptions import guess_assumptions
-from tlaverify.induction.premises.shapes import list_typed
+from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.problem.additions import list_missing_modules
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.pacing import has_assertions
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.added_types import find_missing_types
-from tlaverify.induction.table.columns import list_columns, with_finer_actions
+from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
-from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.fixed_cells import FixedCells, make_decider
 from tlaverify.induction.table.in_model import check_in_model
 from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.options import InductiveOptions
@@ -40,7 +40,7 @@ from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
-from tlaverify.induction.table.start import list_generated, starts_from_candidate
+from tlaverify.induction.table.start import starts_from_candidate
 from tlaverify.induction.table.table import (
     CellStatus,
     ConjunctRow,
@@ -96,13 +96,9 @@ def check_candidate(
     KeyboardInterrupt if the input has not been read yet.
     """
     context, given = read_candidate(question, prover, options, workspace)
-    system, _ = context.assume_model()
     invariant = conjunction([formula for _, formula in given])
-    constants = choose_constants(system, context.subject.model, invariant, options.fixed_constants)
-    kept = constants.replaced if options.fixed_constants else ()
-    system = with_finer_actions(system, {s: d for s, d in system.definitions.items() if s.name not in kept})
-    generated = list_generated(context.subject) if options.fixed_constants else {}
-    decider = CellDecider(system, constants, prover, options.fixed_constants, generated)
+    decider = make_decider(context, invariant, options.fixed_constants)  # it has split Next into actions
+    system, kept = decider.system, decider.kept
     types = find_missing_types(context.subject, decider, invariant, lambda: options.status("checking types"))
     table = _fill_table(_Run(context, decider, given, split_candidate(system, given, kept, types), options))
     if _is_spoiled_by_types(table):
@@ -162,7 +158,7 @@ class _Run:
         prover, cache = context.prover, options.cache
         invariant = {conjunct.name: conjunct.formula for conjunct in candidate.conjuncts}
         whole = conjunction([*invariant.values()])
-        self._typed = list_typed(self._system, whole)
+        self._typed = list_typed(self._system, whole) | list_assigned(self._system, whole)
         typing = extract_typing(self._system, whole, "") or _NO_TYPES
         self._problem = Problem(self._system, candidate.formula, "", typing, context.assume_model()[1])
         self._checker = Checker(prover, cache.outcomes if cache else None, self._on_result)
@@ -214,8 +210,9 @@ class _Run:
         return all(map(self._fixed.suffices, self._graph.list_open_cells()))
 
     def check_assumptions(self) -> None:
-        """Refuse contradictory assumptions."""
-        if not (self._options.fixed_constants and self._fixed.decider.constants.instances):
+        """Refuse contradictory assumptions, and those that only the proof file makes."""
+        self.cells.theorems.require_no_assumption()
+        if not (self._options.fixed_constants and self._fixed.decider.constants.is_given):
             self._unmet = self._search_unless_failed(
                 "contradiction", lambda: require_consistent(self._problem, self._context.prover)
             )
@@ -271,6 +268,11 @@ class _Run:
 
     def check_model(self) -> None:
         """The TLC model may replace definitions, or have errors that no cell shows."""
+        if self._options.fixed_constants and has_assertions(self._context.subject):
+            message = "--fixed-constants does not check the calls of Assert"
+            self._warnings += (
+                Diagnostic("weak-check", message, severity="note", hints=("verify check does",)),
+            )
         if self._violated or self._options.fixed_constants:
             return
         states = self._options.max_states

@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.check.session.certificate import audit_citations
+from tlaverify.check.session.certificate import Conjecture, audit_citations, certify_module
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.finite.decider import CellDecision
@@ -28,11 +28,22 @@ from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.kernel.binders import forall, open_bind
-from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, conjunction, is_builtin
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+)
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
@@ -67,6 +78,24 @@ class UserTheorems:
         self._audited: set[str] = set()
         self._restated: dict[str, tuple[str, str] | None] = {}
         self.unproved: Final[dict[str, str]] = {}
+
+    def require_no_assumption(self) -> None:
+        """Raise DiagnosticError if the user's units would give every cell an ASSUME or an unproved fact."""
+        if not self._builder.outline.own:
+            return
+        snapshot, _ = self._read(self._add_probe(()))
+        results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
+        system = self._graph.system
+        asked = Conjecture(system.module, builtin("TRUE"), tuple(system.assumed))
+        if objection := certify_module(asked, snapshot, results, self._trials.prover).objection:
+            hint = "move an ASSUME to the specification, and USE only theorems that are proved"
+            message = f"no cell can be proved in {self._trials.path}: {objection}"
+            raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])
+
+    def _add_probe(self, cited: tuple[str, ...]) -> str:
+        name = pick_unused_name("Cited", self._builder.scope.taken)
+        self._builder.outline.on_own[name] = ModuleUnit("LEMMA", name, "TRUE", ByProof(cited))
+        return name
 
     def list_direct_plans(self, key: CellKey) -> Iterator[CellPlan]:
         """Plans for a cell that a theorem states, perhaps together with other cells."""
@@ -194,9 +223,7 @@ class UserTheorems:
         """Prove the named theorems, with all that they cite.  The certificate does not rely on this."""
         if new := tuple(name for name in names if name not in self._audited):
             self._trials.status(f"checking {', '.join(new)}")
-            probe = pick_unused_name("Cited", self._builder.scope.taken)
-            self._builder.outline.on_own[probe] = ModuleUnit("LEMMA", probe, "TRUE", ByProof(new))
-            snapshot, obligations = self._read(probe)
+            snapshot, obligations = self._read(self._add_probe(new))
             if obligations:
                 states = audit_citations(snapshot, obligations, self._trials.prover)
                 self.unproved.update(
