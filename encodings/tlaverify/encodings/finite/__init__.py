@@ -1,10 +1,9 @@
-"""The bounded encoding, which looks for counterexamples.
+"""The encoding for fixed constants, which finds counterexamples and decides cells (ADR 090).
 
-An obligation is grounded over small scopes: constant sets of a few model values, numbers from a short
-interval, and quantifiers expanded.  The result is a Boolean circuit (``circuit``).  Its inputs determine the
-elements of unknown sets and the values of unknown scalars (``symbolic``).  ``ground`` evaluates terms to such
-values.  ``scope`` makes the unknowns; their types come from the obligation's facts (``type_facts``).
+``ground`` evaluates a term to a *symbolic value* (``symbolic``), whose parts depend on the inputs of a
+circuit (``circuit``).  ``elements`` makes an unknown of a set, and ``step`` computes the next state from an
+action.  ``scope`` makes the unknowns of an obligation, with the types that its facts give (``type_facts``).
 
-If the circuit is unsatisfiable, this proves nothing, because the scope is bounded.  A model of it is a
-candidate that the evaluator must confirm.
+A model of the circuit is a candidate that the evaluator must confirm.  An unsatisfiable circuit is a result
+only with ``Precision.EXACT``, and only if the grounder has recorded no cut.
 """

@@ -1,0 +1,19 @@
+"""A sample of ``python -m bench random_inductive``: circuits agree with listing all states."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from random_inductive import FAULTS, check_seed, exposes
+
+
+@pytest.mark.parametrize("seed", range(60))
+def test_cells_and_depths_agree_with_listing_all_states(seed: int, tmp_path: Path) -> None:
+    assert not [outcome for outcome in check_seed(seed, tmp_path) if outcome.startswith("WRONG")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", FAULTS)
+def test_a_planted_fault_is_found(fault: str, tmp_path: Path) -> None:
+    assert any(exposes(seed, fault, tmp_path) for seed in range(100))
