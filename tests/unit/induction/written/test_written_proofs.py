@@ -145,7 +145,7 @@ def test_a_cell_that_needs_an_assumption_is_not_refuted(verify: Verify) -> None:
 
 
 def test_a_proof_by_hand_is_repaired_and_a_bug_is_found(verify: Verify) -> None:
-    for name in ("ViewChange.tla", "ViewChange.cfg", "ByHand.tla"):
+    for name in ("ViewChange.tla", "ViewChange.cfg", "Lemmas.tla", "ByHand.tla"):
         shutil.copy(DATA / name, name)
     verify(0, "check", "ByHand.tla", "--only", "proofs")
     restart = "Restart(r) == commit' = [commit EXCEPT ![r] = 0]"
@@ -173,7 +173,7 @@ Inv == \A a, b \in Nat : a > 0 /\ b > 0 => a + x > 0 /\ a*a*a + b*b*b # x*x*x
     steps = json.loads(verify(11, "infer", "Cubes.tla", "-p", "Inv", "--json", *cheap))["next"]
     (command,) = (step["command"] for step in steps if "lemmas of your own" in step["text"])
     said = verify(11, *shlex.split(command)[1:], *cheap, "--write")
-    assert "holds for a + x > 0" in said
+    assert "holds for 0 < a + x" in said
     (suggested,) = (line.split()[1:] for line in said.split("\n") if line.startswith("  verify prove"))
     assert "CubesInductive!Inv_" in verify(11, *suggested, "--depth", "0", "--budget", "0.01")
 

@@ -176,10 +176,13 @@ def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> D
         if given["fixed_constants"]:
             raise UsageProblem("fixed_constants gives no proof", "leave it out, or leave out proof_file")
         check_module_name(file, "proof_file")
-        ProofTarget.read(file)
+    is_finished = file is not None and ProofTarget.read(file).is_finished
     path = job.workspace(module)[0]
     asked = [*given["invariants"], *given["lemmas"]] or configured_checks(path, given["configuration"])
-    return inductive_document(api.inductive(module, job=job, **given), asked)
+    result = api.inductive(module, job=job, **given)
+    if result.table and is_finished and (result.interrupted or given["only"] or given["fail_fast"]):
+        result = replace(result, table=replace(result.table, draft=None))
+    return inductive_document(result, asked)
 
 
 def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> Document:
