@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.explanation import Explainer, Explanation
 from tlaverify.check.session.project import Project
@@ -105,7 +106,7 @@ def explain_project(
         findings.status(f"proving {plural(len(chosen), 'obligation')}")
         results = explainer.results()
         for obligation, result in zip(chosen, results, strict=True):
-            if false_cell := explainer.refute_open_cell(obligation, result):
+            if false_cell := _refute_open_cell(project, explainer, obligation, result):
                 explanations.append(false_cell)
                 findings.failed(obligation)
                 findings.refuted(false_cell)
@@ -144,3 +145,16 @@ def explain_project(
         conditions=tuple(conditions(run)) if run else (),
         vacuous=bool(run and run.contradictory),
     )
+
+
+def _refute_open_cell(
+    project: Project, explainer: Explainer, obligation: Obligation, result: Result
+) -> Explanation | None:
+    """A counterexample to a lemma that ``verify inductive --write`` has left without a proof."""
+    own = (m.info for m in project.modules if m.info and obligation.step.startswith(f"{m.name}!"))
+    if not obligation.omitted or not any(is_from_table(module.source.text) for module in own):
+        return None
+    found = explainer.refuted(
+        replace(obligation, omitted=False, visible=frozenset(obligation.definitions)), result
+    )
+    return None if found.counterexample is None else found

@@ -103,18 +103,6 @@ class Explainer:
         reading = read_counterexample(obligation, counterexample)
         return Explanation(obligation, result, counterexample, reading)
 
-    def refute_open_cell(self, obligation: Obligation, result: Result) -> Explanation | None:
-        """A counterexample to a lemma that ``verify inductive --write`` has left without a proof."""
-        from tlaverify.check.proofs.recipe import is_from_table
-
-        own = (m.info for m in self._project.modules if m.info and obligation.step.startswith(f"{m.name}!"))
-        if not obligation.omitted or not any(is_from_table(module.source.text) for module in own):
-            return None
-        found = self.refuted(
-            replace(obligation, omitted=False, visible=frozenset(obligation.definitions)), result
-        )
-        return None if found.counterexample is None else found
-
     def advised(self, one: Explanation) -> Explanation:
         """Complete the explanation with the analyses that are slower than the counterexample search."""
         one = self._with_citations(one)

@@ -86,8 +86,8 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
         for candidate in candidates_at(state, first):
             title = "Check whether {} is inductive".format(" /\\ ".join(candidate))
             yield types.Command(title, INDUCTIVE, arguments=[*given, [*candidate], {}])
-        for title, candidate, choices in list_variants(state, first):
-            yield types.Command(title, INDUCTIVE, arguments=[*given, [candidate], choices])
+        for title, invariant, choices in list_variants(state, first):
+            yield types.Command(title, INDUCTIVE, arguments=[*given, [invariant], choices])
         return
     text = text_of(state.text)
     for title, kind, preferred, edits in (
