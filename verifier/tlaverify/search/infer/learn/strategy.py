@@ -20,6 +20,7 @@ from tlaverify.search.infer.learn.sorcar import Sorcar
 from tlaverify.search.infer.learn.unsat_cores import UnsatCores
 from tlaverify.search.infer.samples.instances import SEARCH_STATES, Instances
 from tlaverify.search.infer.samples.sample import Sample
+from tlaverify.search.infer.samples.sizes import SERIES
 
 _LEARNERS: Final[Mapping[str, type[Learner]]] = {
     "written": Learner,
@@ -32,9 +33,6 @@ _SAMPLES: Final[Mapping[str, Callable[[Instances, SizePlan], Iterable[Sample]]]]
     "largest-complete": lambda instances, _: instances.sample_largest_complete(),
     "first-deep": lambda instances, plan: instances.sample_deep(plan.deep)[:1],
     "other-deep": lambda instances, plan: instances.sample_deep(plan.deep)[1:],
-    "smaller": lambda instances, _: instances.sample_smaller(),
-    "larger": lambda instances, _: instances.sample_larger(),
-    "others": lambda instances, _: instances.sample_others(),
 }
 _REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
     "sequences": lambda problem: any(propose_from_sequences(problem.system, problem.typing.types)),
@@ -57,6 +55,8 @@ class SizePlan:
 
     def take_samples(self, which: str, instances: Instances) -> Iterable[Sample]:
         """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
+        if which in SERIES:
+            return instances.sample_series(which)
         return _SAMPLES[which](instances, self)
 
 

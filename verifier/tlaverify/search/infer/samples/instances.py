@@ -2,24 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from dataclasses import dataclass, replace
-from functools import cached_property
+from dataclasses import replace
+from functools import cached_property, partial
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.reach import Reach
-from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Value, pairs
+from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.models.states.bounds import StateBounds, numbers_in
 from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
@@ -27,27 +26,21 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace, TraceSearch, Violated, search_instance
 from tlaverify.search.infer.samples.sample import Sample
+from tlaverify.search.infer.samples.sizes import (
+    MAX_ELEMENTS,
+    MAX_NUMBERS,
+    SERIES,
+    TEST_STATES,
+    Dimensions,
+    Size,
+    find_dimensions,
+    list_subterms,
+)
 
-_MAX_ELEMENTS: Final = 3
-_MAX_NUMBERS: Final = 5
 _MAX_WRITTEN: Final = 1_000
-"""The largest number that is taken from a counterexample.
-
-Circuits and samples grow quickly with each of these limits.
-"""
+"""The largest number that is taken from a counterexample.  Circuits and samples grow quickly with it."""
 SEARCH_STATES: Final = 4000
 """The states of an instance in which lemmas are sought.  Each ground atom is evaluated in all of them."""
-_TEST_ELEMENTS: Final = (4, 1)
-"""A lemma that is learned with three elements may say "at most three", or take a second one for granted."""
-_MOST_TEST_ELEMENTS: Final = 5
-"""The next size at which a majority changes.  Its states are affordable only if the other sets are small."""
-_SMALLER_STATES: Final = 300
-_LARGER_STATES: Final = 1500
-_TEST_STATES: Final = 1200
-"""The numbers of states sampled in instances that only test lemmas.
-
-A false lemma that they miss only costs another round.
-"""
 _MAX_MODEL_NUMBERS: Final = 10
 """Each number from the user's model multiplies the ground instances of the atoms."""
 _POOR_SAMPLE: Final = 20
@@ -59,27 +52,6 @@ _STATES_PER_START: Final = 4
 """One in so many states of a sample is from the breadth-first search.  Walks from those get deeper."""
 _ANY_LENGTH: Final = 1_000_000
 """Stands for no limit."""
-
-
-@dataclass(frozen=True, slots=True)
-class Size:
-    """The size of an instance.
-
-    sets     for each constant: the number of elements of a set, or the value of a number.  For a Boolean or a
-             string, it says which of the possible values to take.
-    numbers  the number of natural numbers in states.
-    longest  the largest length of sequences; 0 if ``numbers`` bounds it.
-    other    whether to take the second choice for families of sets (``small_instances``).
-    """
-
-    sets: tuple[tuple[Symbol, int], ...]
-    numbers: int
-    other: bool = False
-    longest: int = 0
-
-    def with_set(self, symbol: Symbol, size: int) -> Size:
-        """The size with another value for one constant."""
-        return replace(self, sets=tuple((s, size if s == symbol else n) for s, n in self.sets))
 
 
 class Instances:
@@ -108,7 +80,7 @@ class Instances:
         texts = (system.init, system.next, problem.goal, *problem.related, *problem.typing.types.values())
         written = {n.value for n in numerals_in(system, texts)}
         self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
-        self._large: Final = frozenset(n for n in written if n >= _MAX_NUMBERS)
+        self._large: Final = frozenset(n for n in written if n >= MAX_NUMBERS)
         self._written = self._large
         self._lowest: Final = self._find_least_number()
         self._made: Final[dict[Size, Sample | None]] = {}
@@ -116,7 +88,7 @@ class Instances:
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
         self._checked: set[Sample] = set()
         self._of_model: Final[list[Sample | None]] = []
-        self._used: frozenset[Symbol] = frozenset(problem.system.constants)
+        self._has_begun = False
         self.largest = Size((), 2)
         self.refused: NotExplored | None = None
         self.doubtful: Trace | None = None
@@ -142,15 +114,15 @@ class Instances:
         states = list(dict.fromkeys(tuple(state[v] for v in system.variables) for state in model.states))
         values = {*model.constants.values(), *(value for state in states for value in state)}
         seen = {n for value in values for n in numbers_in(value)}
-        numbers = sorted(seen | set(range(self._lowest, 2 if states else _MAX_NUMBERS)), key=abs)[
+        numbers = sorted(seen | set(range(self._lowest, 2 if states else MAX_NUMBERS)), key=abs)[
             :_MAX_MODEL_NUMBERS
         ]
         lengths = (len(x) for value in values for x in _list_sequences(value))
         bounds = StateBounds(
-            tuple(sorted(numbers)), min(max((2, *lengths)), _MAX_NUMBERS) if states else _MAX_NUMBERS
+            tuple(sorted(numbers)), min(max((2, *lengths)), MAX_NUMBERS) if states else MAX_NUMBERS
         )
-        instance = Instance(system, model.constants, reach=Reach(bounds.wider, _MAX_NUMBERS), in_order=True)
-        states = list(filter(bounds, states)) if states else spread(instance, _TEST_STATES, bounds)
+        instance = Instance(system, model.constants, reach=Reach(bounds.wider, MAX_NUMBERS), in_order=True)
+        states = list(filter(bounds, states)) if states else spread(instance, TEST_STATES, bounds)
         return Sample(instance, states, False, bounds) if states else None
 
     def sample_first(self) -> list[Sample]:
@@ -161,19 +133,20 @@ class Instances:
 
         Raises Violated if the goal is false in one of them, and NotExplored if no instance has states.
         """
-        best = self._grow(self._small)
-        sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
-        top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
-        more = (top.with_set(s, _MAX_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
+        dimensions = self._begin()
+        best = self._grow(dimensions)
+        top = best.resize(dimensions.sets, lambda n: max(n, MAX_ELEMENTS))
+        if dimensions.counts:
+            top = replace(top, numbers=top.numbers + 1)
+        more = (top.with_set(s, MAX_ELEMENTS + 1) for s in dimensions.sets)
         if self.sample(top) is not None:
             self.largest = top
         else:
             self.largest = next((size for size in more if self._has_size(size)), best)
         # numbers such as Term are 2, so that ``n + Term`` differs from ``n + 1``
-        twos = tuple((s, n if s in self._open | self._first else 2) for s, n in best.sets)
-        chosen = [best, self.largest, replace(self.largest, other=True), replace(best, sets=twos)]
-        # each value of a Boolean or string constant
-        chosen += [best.with_set(s, n) for s in self._either for n in (1, 2)]
+        twos = best.resize(dimensions.parameters, lambda _: 2)
+        chosen = [best, self.largest, replace(self.largest, other=True), twos]
+        chosen += [best.with_set(s, n) for s in dimensions.switches for n in (1, 2)]
         samples = self._sample_each(dict.fromkeys(chosen))
         if not samples and self.doubtful is not None:
             raise Violated(self.doubtful)
@@ -184,7 +157,7 @@ class Instances:
 
     def sample_largest_complete(self) -> list[Sample]:
         """Like ``sample_first``, but only the largest instance that can be explored completely."""
-        self.largest = self._grow(self._small)
+        self.largest = self._grow(self._begin())
         return self._require_samples(self._sample_each([self.largest]))
 
     def _sample_each(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
@@ -195,92 +168,57 @@ class Instances:
             raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
 
-    def sample_ever_smaller(self) -> Iterator[Sample]:
-        """Lazily sample ever smaller instances, for a system whose circuits are too large."""
-        small = self._small
-        ones = tuple((s, n if s in self._sets or s in self._either else min(n, 1)) for s, n in small.sets)
-        for size in dict.fromkeys((small, replace(small, sets=ones))):
-            yield from self._sample_each([size])
+    def sample_series(self, name: str) -> Iterator[Sample]:
+        """Lazily sample one of the ``SERIES``.  Raises Violated."""
+        series = SERIES[name]
+        for size in dict.fromkeys(series.list_sizes(self._begin(), self.largest)):
+            if not (series.only_new and size in self._made):
+                yield from self._sample_each([size], series.states)
 
     def sample_smallest(self) -> Sample | None:
         """The states of the smallest instance that ``sample_first`` looks at.  Raises as that does."""
-        return self.sample(self._small)
+        return self.sample(self._begin().small)
 
     def measure_extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
         """The sizes of the constants in the largest of these samples."""
         sizes = [size for size, sample in self._made.items() if sample is not None and sample in samples]
         top = max(sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.sets)), default=Size((), 0))
-        return tuple((s, n) for s, n in top.sets if s not in self._either)
+        return tuple((s, n) for s, n in top.sets if s not in self._dimensions.switches)
 
     def sample_deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
         """Sample random walks for each pair (elements in a set, numbers). Raises as ``sample_first`` does."""
-        small, self._spread = self._small, True
+        dimensions, self._spread = self._begin(), True
+        small = dimensions.small
         out = []
         for elements, numbers in sizes:
-            sets = tuple((s, elements if s in self._open else n) for s, n in small.sets)
+            sets = tuple((s, elements if s in dimensions.growing else n) for s, n in small.sets)
             size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
-            if (found := self.sample(size, _TEST_STATES)) is not None:
+            if (found := self.sample(size, TEST_STATES)) is not None:
                 out.append(found)
-                self.largest = size if elements == _MAX_ELEMENTS else self.largest
+                self.largest = size if elements == MAX_ELEMENTS else self.largest
         return self._require_samples(out)
-
-    def sample_smaller(self) -> list[Sample]:
-        """Sample the instances in which one set is a singleton. They refute many "not all" lemmas."""
-        sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
-        return self._sample_each((size for size in sizes if size not in self._made), _SMALLER_STATES)
-
-    def sample_larger(self) -> list[Sample]:
-        """Sample larger instances. They refute lemmas that hold in small ones by chance."""
-        size = self.largest
-        sizes = [replace(size, longest=size.longest + 1)]
-        fewer = replace(size, numbers=max(2, size.numbers - 1))
-        for more in (1, 2):
-            sets = tuple((s, n + more if s in self._sets else n) for s, n in size.sets)
-            sizes.append(replace(fewer, sets=sets))
-        return self._sample_each(sizes, _LARGER_STATES)
 
     def _has_size(self, size: Size) -> bool:
         """Whether there is an instance whose sets have exactly these sizes."""
         sample = self.sample(size)
         constants = {} if sample is None else sample.instance.constants
-        sets = {s: v for s, v in constants.items() if s in self._sets and isinstance(v, frozenset)}
+        sets = {s: v for s, v in constants.items() if s in self._dimensions.sets and isinstance(v, frozenset)}
         return bool(sets) and all(len(v) == dict(size.sets)[s] for s, v in sets.items())
 
     @cached_property
-    def _small(self) -> Size:
-        """The size with two elements in each set, or the nearest size that satisfies the assumptions."""
-        found = small_instances(self.problem.system, 2)[0]
-        constants = {s: v for s, v in found.constants.items() if not s.arity}
-        sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not _has_sets(v)}
-        self._sets = set(sizes)
-        bounds = conjunction([t.args[1] for t in self._list_parts() if is_builtin(t, "..")])
-        ends = symbols_in(bounds, self.problem.system.definitions)  # N in 1..N
-        read = symbols_in(self.problem.system.next, self.problem.system.definitions)
-        numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
-        # a number that only the initial states have is the least one, which leaves room for others
-        examples = self.problem.system.examples if isinstance(self.problem.system, SystemWithExamples) else {}
-        initial = (s for s in numbers if s not in read and s not in ends)
-        self._first = {s for s in initial if examples.get(s) == 0}
-        sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
-        # a limit such as MaxRetries = 1 would hide most behaviours of the user's model
-        sizes |= {s: 2 for s in numbers if sizes[s] < 2 and isinstance(n := examples.get(s), int) and n > 1}
-        self._open = {s for s in sizes if s in self._sets or s in ends}
-        self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
-        sizes |= dict.fromkeys(self._either, 0)
-        if self._longest or examples:  # a constant may occur only in the model's constraint
-            system, types = self.problem.system, self.problem.typing.types.values()
-            goals = (self.problem.goal, *self.problem.related)
-            texts = conjunction([system.init, system.next, *goals, *types, *system.assumed])
-            self._used = frozenset(symbols_in(texts, system.definitions))
-        chosen = tuple((s, sizes[s]) for s in constants if s in sizes and s in self._used)
-        size = Size(chosen, 2, longest=self._longest)
-        found_all = self.sample(size)
-        # the specification's large numbers lead to too many states
-        if self._written and (found_all is None or not found_all.complete):
-            self._written = frozenset()
-            self._made.clear()
-        self.sample(size)
-        return size
+    def _dimensions(self) -> Dimensions:
+        return find_dimensions(self.problem, bool(self._longest), self._counts)
+
+    def _begin(self) -> Dimensions:
+        """Sample the small instance, which decides whether states get the specification's large numbers."""
+        if not self._has_begun:
+            found = self.sample(self._dimensions.small)
+            if self._written and (found is None or not found.complete):  # they lead to too many states
+                self._written = frozenset()
+                self._made.clear()
+                self.sample(self._dimensions.small)
+            self._has_begun = True
+        return self._dimensions
 
     def _find_least_number(self) -> int:
         """The smallest number in states.
@@ -288,36 +226,30 @@ class Instances:
         It is negative if the specification writes a negative number, such as ``-1`` for "none", or if a type
         is Int.
         """
-        negated = (t.args[0] for t in self._list_parts() if is_builtin(t, "-."))
+        negated = (t.args[0] for t in list_subterms(self.problem) if is_builtin(t, "-."))
         types = subterms(conjunction([*self.problem.typing.types.values()]))
         integers = [-1] if any(is_builtin(t, "Int") for t in types) else []
-        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MAX_NUMBERS)
+        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= MAX_NUMBERS)
         return min((*integers, *written), default=0)
 
-    def _list_parts(self) -> Iterator[Term]:
-        """All subterms of the specification and the types, also in definitions."""
-        system = self.problem.system
-        texts = (system.init, system.next, *self.problem.typing.types.values())
-        for whole in reached(texts, system.definitions):
-            yield from subterms(whole)
-
-    def _grow(self, size: Size) -> Size:
-        """Increase the size as long as the exploration is complete."""
-        open_: list[Symbol | str | None] = [s for s, _ in size.sets if s in self._open]
-        if self._counts:
-            open_.append(None)
-        if self._longest:
-            open_.append("longest")
+    def _grow(self, dimensions: Dimensions) -> Size:
+        """Increase the small size in each dimension, as long as the exploration is complete."""
+        size = dimensions.small
+        ways: list[Callable[[Size], Size | None]] = [partial(_add_element, s) for s in dimensions.growing]
+        if dimensions.counts:
+            ways.append(self._add_number)
+        if size.longest:
+            ways.append(_lengthen_sequences)
         if (start := self.sample(size)) is not None and not start.complete:
             return size
-        while open_:
-            for symbol in list(open_):
-                wider = self._raise_size(size, symbol)
+        while ways:
+            for widen in list(ways):
+                wider = widen(size)
                 found = None if wider is None else self._try_size(wider)
                 if wider is not None and found is not None and found.complete:
                     size = wider
                 else:
-                    open_.remove(symbol)
+                    ways.remove(widen)
         return size
 
     def _try_size(self, size: Size) -> Sample | None:
@@ -329,44 +261,19 @@ class Instances:
             self._made[size] = found
         return found
 
-    def _raise_size(self, size: Size, symbol: Symbol | str | None) -> Size | None:
-        """The size with one more element or number, or with longer sequences; None at the limit."""
-        if isinstance(symbol, str):
-            return replace(size, longest=size.longest + 1) if size.longest < _MAX_NUMBERS else None
-        if symbol is None:
-            sample = self._made.get(size)  # constants and numerals may have added numbers
-            count = max(
-                size.numbers, sum(0 <= n < _MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0
-            )
-            return replace(size, numbers=count + 1) if count < _MAX_NUMBERS else None
-        n = dict(size.sets)[symbol]
-        return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
+    def _add_number(self, size: Size) -> Size | None:
+        sample = self._made.get(size)  # constants and numerals may have added numbers
+        count = max(size.numbers, sum(0 <= n < MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0)
+        return replace(size, numbers=count + 1) if count < MAX_NUMBERS else None
 
     def sample_other_sizes(self) -> list[Sample]:
         """Sample instances with smaller sets, and with each numeric constant increased by one."""
         size, sample = self.largest, self.sample(self.largest)
         numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
-        sizes = [replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))]
+        sizes = [size.at_most(2)]
         sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
         fresh = Instances(self.problem)  # ``self`` makes each sample only once
-        return fresh._sample_each(sizes, _TEST_STATES)
-
-    def sample_others(self) -> Iterator[Sample]:
-        """Lazily sample the sizes at which lemmas learned in the largest instance may be false."""
-        size = self.largest
-        small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
-        sizes = [size.with_set(s, n) for n in _TEST_ELEMENTS for s, _ in size.sets if s in self._open]
-        sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]  # nothing excludes {}
-        sizes += [small.with_set(s, _MOST_TEST_ELEMENTS) for s, _ in size.sets if s in self._open]
-        closed = [(s, n) for s, n in size.sets if s not in self._open | self._first]
-        sizes += [small.with_set(s, 2) for s, _ in closed]
-        sizes += [size.with_set(s, n + 1) for s, n in closed]
-        if self._counts:
-            # With only one more number, a step from the old largest one would end at the new bound.
-            sizes.append(replace(small, numbers=size.numbers + 2))
-        for other in dict.fromkeys(sizes):
-            if other != size:
-                yield from self._sample_each([other], _TEST_STATES)
+        return fresh._sample_each(sizes, TEST_STATES)
 
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
         """Sample the instance of this size. Returns None if it does not exist or repeats another size.
@@ -398,7 +305,7 @@ class Instances:
         except NotExplored:
             return None
         width = self._width if size.longest else _ANY_LENGTH
-        used = {s: v for s, v in found.constants.items() if s in self._used}
+        used = {s: v for s, v in found.constants.items() if s in self._dimensions.used}
         bounds = StateBounds.of(
             size.numbers,
             constants=used,
@@ -422,7 +329,7 @@ class Instances:
             constants = small_instances(self.problem.system, 2, given)[0].constants
         except NotExplored:
             return None
-        least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
+        least = max(min((self._lowest, *numbers)), -MAX_NUMBERS)
         bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
         return self._explore_instance(constants, bounds, self.largest.numbers, self.limit)
 
@@ -476,6 +383,15 @@ class Instances:
         return sample
 
 
+def _add_element(constant: Symbol, size: Size) -> Size | None:
+    count = dict(size.sets)[constant]
+    return size.with_set(constant, count + 1) if count < MAX_ELEMENTS else None
+
+
+def _lengthen_sequences(size: Size) -> Size | None:
+    return replace(size, longest=size.longest + 1) if size.longest < MAX_NUMBERS else None
+
+
 def _list_unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The subterms of a type, also of the definitions that it uses."""
     for term in subterms(type_):
@@ -491,7 +407,3 @@ def _list_sequences(value: Value) -> Iterator[tuple[Value, ...]]:
     if isinstance(value, FiniteFunction):
         for part in pairs(value).values():
             yield from _list_sequences(part)
-
-
-def _has_sets(value: frozenset[Value]) -> bool:
-    return any(isinstance(e, frozenset) for e in value)
