@@ -49,7 +49,7 @@ def test_an_invariant_that_follows_from_a_proved_one_needs_no_induction(folder) 
     folder.module("Counters", "CONSTANT Top" + COUNTERS + goals, configuration)
     answers = api.infer("Counters.tla", job=api.Job(api.Options(jobs=1))).answers
     assert answers["Sum"].holds
-    assert answers["Sum"].attempt.checked.proof.graph.rows["Sum"].consecution.is_consequence
+    assert answers["Sum"].attempt.checked.proof.graph.is_consequence("Sum")
     assert answers["Less"].status is Status.VIOLATED, "its twin holds only for the model's Top"
 
 

@@ -3,7 +3,8 @@
 Nothing here is trusted: the text that the writer returns is checked and certified.
 
     cells         a step of an induction as data, and its text
-    graph         the conjuncts, their cells, and what each depends on
+    graph         the conjuncts, the plans of their cells, and what each depends on
+    written       a graph of finished steps, and the edits that shorten it
     outline       the assumptions and theorems around the induction
     scope         the definitions, assumptions and auxiliary theorems that a step can name
     sizes         the first choice of theorems about finite sets

@@ -25,6 +25,7 @@ from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLem
 from tlaverify.induction.graph.scope import AT_MOST_ONE, ProofScope
 from tlaverify.induction.graph.sizes import SizeFacts
 from tlaverify.induction.graph.writer import find_cell_id, write_proof
+from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
@@ -157,7 +158,10 @@ class CellBuilder:
         self.outline.theorems[self.safe] = tuple(self.graph.rows)
 
     def write_module(self, omitted: Mapping[CellKey, str] | None = None) -> ProofModule:
-        """Enter the cells into the rows, and write the module.  An open cell shows its last attempt.
+        return write_proof(self.write_graph(omitted), self.outline, with_numbers=False)
+
+    def write_graph(self, omitted: Mapping[CellKey, str] | None = None) -> WrittenGraph:
+        """Build the steps of all rows, and complete the outline.  An open cell shows its last attempt.
 
         omitted  the cells that instead cite a lemma without a proof, each with the name of its lemma.
         """
@@ -169,18 +173,22 @@ class CellBuilder:
             elif not graph.is_in_proved_column(key):
                 last = graph.failures[key].plan if key in graph.failures else plan
                 cells[key.conjunct][key.column] = self.build_cell(key, last)
+        written = WrittenGraph(graph.system)
         for name, row in graph.rows.items():
-            row.initiation = cells[name].pop(INIT, None)
-            if cells[WHOLE]:
-                row.consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the columns
+            initiation = cells[name].pop(INIT, None)
+            consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the whole columns
             if cells[name]:
-                row.consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+                consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+            written.rows[name] = WrittenRow(
+                row.formula, row.role, row.definition, initiation=initiation, consecution=consecution
+            )
+        self._induction.has_stuttering_cells = any(k.column == graph.stuttering_column for k in graph.plans)
         self._induction.columns = cells[WHOLE]
         self._induction.stuttering = self.prove_stuttering(graph.conjuncts)
         if step_goals := tuple(graph.select(Role.STEP_GOAL)):
             stuttering = self.prove_stuttering(graph.rows)
             self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
-        return write_proof(graph, self.outline, with_numbers=False)
+        return written
 
     def _omit(self, key: CellKey, lemma: str) -> CellProof:
         cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))

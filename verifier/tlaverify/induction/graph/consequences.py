@@ -11,25 +11,26 @@ from tlaverify.check.proofs.draft import ByProof, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.cells import CellProof
-from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_members, list_words
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.solvers.minimal import minimal
 
 _MAX_CONJUNCTS: Final = 20
 """The trials assume the whole invariant, so their cost grows with the square of its size."""
 
 
-def has_overlapping_lemmas(graph: ProofGraph, outline: Outline) -> bool:
+def has_overlapping_lemmas(graph: WrittenGraph, outline: Outline) -> bool:
     """Whether the invariant is worth shrinking.  Searches for several properties find overlapping lemmas."""
     if len(outline.inductions) != 1:  # a new premise might restrict a theorem
         return False
     return len(outline.theorems) > 1 and len(graph.conjuncts) <= _MAX_CONJUNCTS
 
 
-def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def drop_weaker_types(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Each search takes just the types that it needs, but the module should prove them once."""
     if len(outline.inductions) != 1:
         return
@@ -44,7 +45,7 @@ def drop_weaker_types(graph: ProofGraph, outline: Outline, trials: CellTrials) -
             graph.subsume(weak, strong)
 
 
-def drop_implied_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials, goals: bool) -> None:
+def drop_implied_lemmas(graph: WrittenGraph, outline: Outline, trials: CellTrials, goals: bool) -> None:
     """Replace a lemma by those that imply it.
 
     goals  whether to do that for the goals, too.  They stay, as consequences that no cell assumes.
@@ -70,7 +71,7 @@ def can_change_premise(cells: Sequence[CellProof], name: str) -> bool:
 
 
 def _replace_conjunct(
-    graph: ProofGraph, outline: Outline, trials: CellTrials, name: str
+    graph: WrittenGraph, outline: Outline, trials: CellTrials, name: str
 ) -> tuple[str, ...] | None:
     """Let the other cells assume lemmas that imply the conjunct.  Returns those and the types, or None."""
     users = graph.find_users(name)
@@ -97,7 +98,7 @@ def _replace_conjunct(
     return (*types, *instead)
 
 
-def derive_goals(graph: ProofGraph, outline: Outline) -> None:
+def derive_goals(graph: WrittenGraph, outline: Outline) -> None:
     """Prove a goal in its own theorem, if other conjuncts imply it and none needs it."""
     for name in reversed(graph.select(Role.GOAL)):
         cell = graph.rows[name].consecution
@@ -114,7 +115,7 @@ def derive_goals(graph: ProofGraph, outline: Outline) -> None:
             _drop_idle_facts(graph, outline, homes[0])
 
 
-def _drop_idle_facts(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> None:
+def _drop_idle_facts(graph: WrittenGraph, outline: Outline, induction: InductionLemmas) -> None:
     """Let the stuttering step cite only facts that a member of the invariant still needs."""
     cells = (graph.rows[name].consecution for name in list_members(graph, outline, induction))
     needed = {fact for cell in cells for fact in cell.citations.facts}

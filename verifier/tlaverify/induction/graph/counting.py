@@ -18,10 +18,10 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.engine.effort import ALL_PASSES, FIRST_PASSES
 from tlaverify.induction.graph.facts.finite_sets import COUNTING_FACTS
-from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import replace_leaves, write_proof
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.counting import counts_state
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.mentions import mentions_next, symbols_in
@@ -35,7 +35,7 @@ Each such failure takes seconds, and the proof is valid without the change.
 """
 
 
-def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def cite_counting_lemmas(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Change the steps of the inductions that count a set in the state, if they stay proved."""
     if not any(counts_state(row.formula, graph.system.definitions) for row in graph.rows.values()):
         return
@@ -62,11 +62,11 @@ def cite_counting_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials
     replace_leaves(graph, outline, old, {})
 
 
-def _count_warnings(graph: ProofGraph, outline: Outline, trials: CellTrials) -> int:
+def _count_warnings(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> int:
     return len(trials.read(write_proof(graph, outline, with_numbers=False).text()).warnings)
 
 
-def _add_lemmas(graph: ProofGraph, outline: Outline) -> list[str]:
+def _add_lemmas(graph: WrittenGraph, outline: Outline) -> list[str]:
     """Add the two lemmas, and return their names."""
     names = {name: outline.take_name(name) for name in ("EqualSizes", "SubsetSizes")}
     declared = {*outline.declared, *graph.rows, *outline.above, *outline.below}

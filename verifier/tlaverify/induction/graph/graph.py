@@ -6,23 +6,14 @@ inductive proof slicing" (2024).
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import IntEnum, auto
-from typing import Final
+from typing import Final, Generic, TypeVar
 
-from tlaverify.check.proofs.draft import OpenLeaf
 from tlaverify.check.proofs.wrap import WIDTH
-from tlaverify.induction.graph.cells import (
-    INIT,
-    NEXT,
-    WHOLE,
-    CellFailure,
-    CellKey,
-    CellPlan,
-    CellProof,
-    deduplicate,
-)
+from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellFailure, CellKey, CellPlan, deduplicate
 from tlaverify.induction.problem.simplify import NUMBERS, split_clause
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.language.semantics.naming import NamesAt
@@ -52,48 +43,78 @@ class Conjunct:
 
 @dataclass
 class GraphRow:
-    """A conjunct and its cells.
-
-    definition    the text that defines its name; empty if the module has it already.
-    initiation    None for a step goal.
-    restrictions  the assumptions that fix a constant, and that the cells may cite.
-    """
+    """A conjunct.  ``definition`` is the text that defines its name; empty if the module has it already."""
 
     formula: Term
     role: Role
     definition: str
-    initiation: CellProof | None
-    consecution: CellProof
-    restrictions: frozenset[Term] = frozenset()
     comment: str = ""
 
-    @property
-    def dependencies(self) -> tuple[str, ...]:
-        initially = self.initiation.dependencies if self.initiation else ()
-        return deduplicate((*self.consecution.dependencies, *initially))
+
+Row = TypeVar("Row", bound=GraphRow)
 
 
-class ProofGraph:
-    """Conjuncts of one system, and their cells.
-
-    A model has one graph of all that is proved.  A search extends an extract of it by its candidates, and
-    the model's graph absorbs that if all cells are proved.
+class ConjunctGraph(ABC, Generic[Row]):
+    """Conjuncts of one system, and what each depends on.
 
     rows      by the names of the conjuncts.
-    plans     for each cell, the plan that has proved it, or else the one to begin with.
-    proved    the cells whose plans are proved.
-    failures  the last attempt at each other cell, if there was one.
-    families  for each family of sets such as quorums, theorems about it by their preferred names.
-    premises_of_facts  the assumptions from the TLC model that each of these theorems needs.
-    reasons   for a lemma and a conjunct, an action that breaks the conjunct without the lemma.
     replaced  the present name for each name that has left the graph; empty if nothing has taken its place.
     """
 
     def __init__(self, system: TransitionSystem) -> None:
         self.system: Final = system
-        self.rows: dict[str, GraphRow] = {}
-        self.reasons: dict[tuple[str, str], str] = {}
+        self.rows: dict[str, Row] = {}
         self.replaced: Final[dict[str, str]] = {}
+
+    @abstractmethod
+    def list_dependencies(self, name: str) -> Iterable[str]:
+        """The conjuncts that the cells of a row assume."""
+
+    def select(self, *roles: Role) -> list[str]:
+        return [name for name, row in self.rows.items() if row.role in roles]
+
+    @property
+    def conjuncts(self) -> list[str]:
+        return self.select(Role.LEMMA, Role.GOAL, Role.TYPES)
+
+    @property
+    def over_numbers(self) -> set[str]:
+        """The conjuncts that quantify over numbers.  They seldom have a term that can serve as a trigger."""
+        found = set()
+        for name in self.conjuncts:
+            bounds, _, _ = split_clause(self.rows[name].formula)
+            if any(is_builtin_of(bound.domain, NUMBERS) for bound in bounds):
+                found.add(name)
+        return found
+
+    def reach(self, names: Iterable[str]) -> list[str]:
+        """The named rows and all that they depend on, in the order of the graph."""
+        reached = list(deduplicate(self.replaced.get(name, name) for name in names))
+        left = self.rows.keys() - reached
+        for name in reached:  # grows during the iteration
+            if not left:
+                break
+            new = left.intersection(self.list_dependencies(name))
+            reached += new
+            left -= new
+        return [name for name in self.rows if name not in left]
+
+
+class ProofGraph(ConjunctGraph[GraphRow]):
+    """Conjuncts, and a plan for each of their cells.  ``CellBuilder`` derives the steps from the plans.
+
+    A model has one graph of all that is proved.  A search extends an extract of it by its candidates, and
+    the model's graph absorbs that if all cells are proved.
+
+    plans     for each cell, the plan that has proved it, or else the one to begin with.
+    proved    the cells whose plans are proved.
+    failures  the last attempt at each other cell, if there was one.
+    families  for each family of sets such as quorums, theorems about it by their preferred names.
+    premises_of_facts  the assumptions from the TLC model that each of these theorems needs.
+    """
+
+    def __init__(self, system: TransitionSystem) -> None:
+        super().__init__(system)
         self.plans: Final[dict[CellKey, CellPlan]] = {}
         self.proved: Final[set[CellKey]] = set()
         self.failures: Final[dict[CellKey, CellFailure]] = {}
@@ -104,8 +125,17 @@ class ProofGraph:
         """Add a row without cells, unless the graph has the conjunct."""
         if conjunct.name not in self.rows:
             definition = "" if conjunct.defined else print_formula(conjunct.formula, self.system)
-            cell = CellProof(conjunct.name, proof=OpenLeaf())
-            self.rows[conjunct.name] = GraphRow(conjunct.formula, role, definition, None, cell)
+            self.rows[conjunct.name] = GraphRow(conjunct.formula, role, definition)
+
+    def list_dependencies(self, name: str) -> Iterator[str]:
+        for key, plan in self.plans.items():
+            if key.conjunct == name:
+                yield from (*plan.premises, *plan.primed)
+
+    def is_consequence(self, name: str) -> bool:
+        """Whether other conjuncts imply this one in each state, so that no action matters."""
+        plan = self.plans.get(CellKey(name, NEXT))
+        return plan is not None and plan.implied
 
     def list_assumptions(self, name: str) -> Iterator[Term]:
         """The assumptions from the TLC model that the cells of a row cite, also through theorems."""
@@ -118,7 +148,7 @@ class ProofGraph:
 
     def absorb(self, other: ProofGraph, names: Iterable[str]) -> None:
         """Copy proved rows with their cells.  They replace the rows with the same names."""
-        new = {name: replace(other.rows[name]) for name in names}
+        new = {name: other.rows[name] for name in names}
         for key in [key for key in self.plans if key.conjunct in new]:
             del self.plans[key]
             self.proved.discard(key)
@@ -164,108 +194,7 @@ class ProofGraph:
 
         return houdini(self.rows, list_failing)
 
-    def add(self, row: GraphRow) -> None:
-        """Add a conjunct.  Of two proofs, the one that assumes less serves the users of both."""
-        known = self.rows.setdefault(row.consecution.conjunct, row)
-        known.role = max(known.role, row.role)
-        if row.restrictions <= known.restrictions and _count_demands(row) < _count_demands(known):
-            known.initiation, known.consecution = row.initiation, row.consecution
-            known.restrictions = row.restrictions
-
-    def select(self, *roles: Role) -> list[str]:
-        return [name for name, row in self.rows.items() if row.role in roles]
-
-    @property
-    def conjuncts(self) -> list[str]:
-        return self.select(Role.LEMMA, Role.GOAL, Role.TYPES)
-
-    @property
-    def own_lemmas(self) -> list[str]:
-        """The lemmas that the user's module does not define."""
-        return [name for name in self.select(Role.LEMMA) if self.rows[name].definition]
-
-    @property
-    def over_numbers(self) -> set[str]:
-        """The conjuncts that quantify over numbers.  They seldom have a term that can serve as a trigger."""
-        found = set()
-        for name in self.conjuncts:
-            bounds, _, _ = split_clause(self.rows[name].formula)
-            if any(is_builtin_of(bound.domain, NUMBERS) for bound in bounds):
-                found.add(name)
-        return found
-
-    def reach(self, names: Iterable[str]) -> list[str]:
-        """The named rows and all that they depend on, in the order of the graph."""
-        reached = list(deduplicate(self.replaced.get(name, name) for name in names))
-        for name in reached:  # grows during the iteration
-            reached += [
-                other for other in self.rows[name].dependencies if other in self.rows and other not in reached
-            ]
-        return [name for name in self.rows if name in reached]
-
-    def find_users(self, name: str) -> list[CellProof]:
-        """The consecution cells of the other rows that depend on the conjunct."""
-        return [row.consecution for row in self.rows.values() if name in row.dependencies]
-
-    def list_definitions(self, names: Iterable[str]) -> tuple[str, ...]:
-        """What a step must expand to use these conjuncts."""
-        cells = filter(None, (self.rows[name].initiation for name in names))
-        return deduplicate(name for cell in cells for name in cell.citations.definitions)
-
-    def exchange_premise(self, cell: CellProof, old: str, new: Sequence[str]) -> CellProof:
-        """Return a leaf cell with these conjuncts in place of the premise ``old``."""
-        premises: list[str] = []
-        for premise in cell.premises:
-            premises += new if premise == old else [premise]
-        cited = cell.citations
-        proof = replace(cited, definitions=deduplicate((*cited.definitions, *self.list_definitions(new))))
-        cell = replace(cell, premises=deduplicate(premises), proof=proof)
-        return cell if old in new else cell.rename({old: ""})
-
-    def update(self, cells: Iterable[CellProof]) -> None:
-        """Replace consecution cells."""
-        for cell in cells:
-            self.rows[cell.conjunct].consecution = cell
-
-    def remove(self, name: str) -> None:
-        """Remove a conjunct on which no other row depends."""
-        if self.rows.pop(name).definition:
-            self._replace_name(name, "")
-
-    def remove_unused_lemmas(self) -> None:
-        needed = self.reach(self.select(Role.GOAL, Role.TYPES, Role.STEP_GOAL))
-        for name in self.select(Role.LEMMA):
-            if name not in needed:
-                self.remove(name)
-
-    def subsume(self, weak: str, strong: str) -> None:
-        """Remove the type invariant ``weak``, and let the cells assume ``strong`` instead."""
-        del self.rows[weak]
-        self.rows = {strong: self.rows[strong], **self.rows}  # the types come first
-        self.rename(weak, strong)
-
-    def rename(self, old: str, new: str) -> None:
-        names = {old: new}
-        self.rows = {names.get(name, name): row for name, row in self.rows.items()}
-        for row in self.rows.values():
-            row.initiation = row.initiation and row.initiation.rename(names)
-            row.consecution = row.consecution.rename(names)
-        self.reasons = {
-            (names.get(lemma, lemma), names.get(target, target)): action
-            for (lemma, target), action in self.reasons.items()
-        }
-        self._replace_name(old, new)
-
-    def _replace_name(self, old: str, new: str) -> None:
-        earlier = [name for name, present in self.replaced.items() if present == old]
-        self.replaced.update(dict.fromkeys([*earlier, old], new))
-
 
 def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 4) -> str:
     """The text of a formula in the system's module; by default, as the indented body of a definition."""
     return Writer(NamesAt(system.module.scope), width).clause(formula)
-
-
-def _count_demands(row: GraphRow) -> tuple[int, ...]:
-    cell = row.consecution
-    return len(row.restrictions), len(cell.primed), len(cell.premises)

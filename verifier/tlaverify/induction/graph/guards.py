@@ -17,11 +17,12 @@ from itertools import compress
 from typing import Final
 
 from tlaverify.induction.graph.consequences import can_change_premise, has_overlapping_lemmas
-from tlaverify.induction.graph.graph import ProofGraph, print_formula
+from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.names import name_lemma, suggest_titles
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.simplify import split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
@@ -31,7 +32,7 @@ from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, conjunctio
 _ELEMENT: Final = placeholder("element")
 
 
-def use_common_guard(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def use_common_guard(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Restate each lemma that lacks the guard, if all cells can be proved with its new form."""
     if not has_overlapping_lemmas(graph, outline):
         return
@@ -80,7 +81,7 @@ def add_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
 
 
 def _try_restating(
-    graph: ProofGraph, outline: Outline, trials: CellTrials, lemma: str, formula: Term
+    graph: WrittenGraph, outline: Outline, trials: CellTrials, lemma: str, formula: Term
 ) -> None:
     row = graph.rows[lemma]
     cells = [row.consecution, *graph.find_users(lemma)]

@@ -19,10 +19,11 @@ from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellProof
 from tlaverify.induction.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.induction.graph.facts.helpers import is_large
-from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import STUTTERING, replace_leaves
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
@@ -62,7 +63,7 @@ A proof should not take much longer to shorten than to find, and one hard step s
 """
 
 
-def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def minimise_steps(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Shorten the cells, and the steps of the theorems below them."""
     steps = [
         _Step(obligation, leaf, graph, outline) for obligation, leaf in trials.list_leaves(graph, outline)
@@ -77,14 +78,14 @@ def minimise_steps(graph: ProofGraph, outline: Outline, trials: CellTrials) -> N
     graph.remove_unused_lemmas()
 
 
-def drop_unreached_definitions(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def drop_unreached_definitions(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Remove the definitions that only a dropped conjunct has used.  This needs no solver."""
     proofs = {o.step: _Step(o, leaf, graph, outline).proof for o, leaf in trials.list_leaves(graph, outline)}
     replace_leaves(graph, outline, proofs, {})
 
 
 def check_edits(
-    graph: ProofGraph, outline: Outline, trials: CellTrials, cells: Sequence[CellProof]
+    graph: ConjunctGraph[Row], outline: Outline, trials: CellTrials, cells: Sequence[CellProof]
 ) -> Iterator[bool]:
     """Whether each edited cell is proved by its own citations.  The solvers run on demand.
 
@@ -157,7 +158,7 @@ class _Step(ShrinkingLeaf[str]):
     idle  the lost premises.
     """
 
-    def __init__(self, obligation: Obligation, proof: ByProof, graph: ProofGraph, outline: Outline) -> None:
+    def __init__(self, obligation: Obligation, proof: ByProof, graph: WrittenGraph, outline: Outline) -> None:
         super().__init__(obligation, _EFFORT)
         self.proof = proof
         self._outline: Final = outline

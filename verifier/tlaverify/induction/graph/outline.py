@@ -40,7 +40,7 @@ class InductionLemmas:
     """The invariant ``name``, which the lemmas ``initiation`` and ``consecution`` prove inductive.
 
     roots       rows of the graph.  The invariant has all conjuncts that they reach.
-    stuttering  the proof of the stuttering step, unless the graph has cells for stuttering.
+    stuttering  the proof of the stuttering step, unless it ``has_stuttering_cells``.
     columns     the steps that prove a column for all conjuncts at once.
     """
 
@@ -50,6 +50,7 @@ class InductionLemmas:
     roots: list[str] = field(default_factory=list)
     stuttering: ByProof = OBVIOUS
     columns: dict[int, CellProof] = field(default_factory=dict)
+    has_stuttering_cells: bool = False
 
 
 @dataclass

@@ -13,10 +13,11 @@ from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.induction.graph.cells import CellProof
-from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 
@@ -24,7 +25,7 @@ _MAX_TRIALS: Final = 30
 """Each trial reads the module again.  The comments of further lemmas name no action."""
 
 
-def explain_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+def explain_lemmas(graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
     """Complete ``graph.reasons``, and give each lemma a comment."""
     search = _ActionSearch(graph, outline, trials)
     targets = [*graph.select(Role.GOAL, Role.TYPES), *graph.select(Role.STEP_GOAL)]
@@ -46,7 +47,7 @@ def explain_lemmas(graph: ProofGraph, outline: Outline, trials: CellTrials) -> N
                     explained.add(lemma)
 
 
-def _note_reason(graph: ProofGraph, lemma: str, target: str, action: str) -> None:
+def _note_reason(graph: WrittenGraph, lemma: str, target: str, action: str) -> None:
     row = graph.rows[lemma]
     if not action:
         row.comment = row.comment or Comment.IMPLIES.format(target)
@@ -57,7 +58,7 @@ def _note_reason(graph: ProofGraph, lemma: str, target: str, action: str) -> Non
 
 
 class _ActionSearch:
-    def __init__(self, graph: ProofGraph, outline: Outline, trials: CellTrials) -> None:
+    def __init__(self, graph: WrittenGraph, outline: Outline, trials: CellTrials) -> None:
         self._graph, self._outline, self._trials = graph, outline, trials
         self._trials_left = _MAX_TRIALS
         self._too_hard: Final[set[str]] = set()

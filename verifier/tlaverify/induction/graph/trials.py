@@ -15,9 +15,10 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES, Effort
 from tlaverify.induction.graph.cells import CellKey, CellProof
-from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.graph import ConjunctGraph, Row
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.writer import find_cell_id, find_repeated_cells, write_proof, write_trial
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.sequent import Obligation
@@ -74,7 +75,7 @@ class CellTrials:
         return all(result.proved for result in self.run(obligations, effort))
 
     def elaborate_cells(
-        self, graph: ProofGraph, outline: Outline, lemmas: Mapping[str, Mapping[CellKey, CellProof]]
+        self, graph: ConjunctGraph[Row], outline: Outline, lemmas: Mapping[str, Mapping[CellKey, CellProof]]
     ) -> dict[CellKey, list[Obligation]]:
         """The obligations of cells, which are grouped as for ``write_trial``.  Raises DiagnosticError."""
         snapshot = self.read(write_trial(graph, outline, lemmas).text())
@@ -87,7 +88,7 @@ class CellTrials:
                 found[key] = [obligation for obligation in obligations if covers(step, obligation.step)]
         return found
 
-    def list_leaves(self, graph: ProofGraph, outline: Outline) -> Iterator[tuple[Obligation, ByProof]]:
+    def list_leaves(self, graph: WrittenGraph, outline: Outline) -> Iterator[tuple[Obligation, ByProof]]:
         """The leaf proofs that go to an SMT solver, apart from those of the auxiliary lemmas."""
         module = write_proof(graph, outline, with_numbers=False)
         obligations, repeated = self._elaborate(module), find_repeated_cells(graph, outline)

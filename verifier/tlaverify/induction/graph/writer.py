@@ -23,8 +23,9 @@ from tlaverify.induction.graph.cells import (
     deduplicate,
     join_steps,
 )
-from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Level
 from tlaverify.language.semantics.naming import NamesAt
@@ -37,7 +38,7 @@ STUTTERING: Final = "0"
 """The label of the stuttering step, which no conjunct can have as its name."""
 
 
-def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) -> ProofModule:
+def write_proof(graph: WrittenGraph, outline: Outline, with_numbers: bool = True) -> ProofModule:
     """The whole module.  Without numbers, the label of a cell is the name of its conjunct."""
     units = list(_write_preamble(graph, outline))
     for induction in outline.inductions.values():
@@ -48,7 +49,7 @@ def write_proof(graph: ProofGraph, outline: Outline, with_numbers: bool = True) 
 
 
 def write_trial(
-    graph: ProofGraph, outline: Outline, cells: Mapping[str, Mapping[CellKey, CellProof]]
+    graph: ConjunctGraph[Row], outline: Outline, cells: Mapping[str, Mapping[CellKey, CellProof]]
 ) -> ProofModule:
     """A module that proves only these cells, which are grouped by the names of their lemmas.
 
@@ -72,7 +73,7 @@ def write_trial(
     return _keep_used(graph, outline, units, cells)
 
 
-def write_fact(graph: ProofGraph, outline: Outline, name: str) -> ProofModule:
+def write_fact(graph: ConjunctGraph[Row], outline: Outline, name: str) -> ProofModule:
     """A module that proves only this auxiliary theorem."""
     return _keep_used(graph, outline, list(_write_preamble(graph, outline)), [name])
 
@@ -93,7 +94,7 @@ def _list_labels(key: CellKey) -> tuple[str, ...]:
 
 
 def _keep_used(
-    graph: ProofGraph,
+    graph: ConjunctGraph[Row],
     outline: Outline,
     units: list[ModuleUnit],
     roots: Iterable[str],
@@ -116,7 +117,7 @@ def _keep_used(
 
 
 def replace_leaves(
-    graph: ProofGraph, outline: Outline, proofs: Mapping[str, ByProof], idle: Mapping[str, Set[str]]
+    graph: WrittenGraph, outline: Outline, proofs: Mapping[str, ByProof], idle: Mapping[str, Set[str]]
 ) -> None:
     """Take over proofs and drop idle premises, by the ids of their steps in the module without numbers."""
 
@@ -140,7 +141,7 @@ def replace_leaves(
             outline.below[name] = replace(unit, proof=replaced(unit.proof, proofs, f"{outline.name}!{name}"))
 
 
-def find_repeated_cells(graph: ProofGraph, outline: Outline) -> set[str]:
+def find_repeated_cells(graph: WrittenGraph, outline: Outline) -> set[str]:
     """The ids of the steps whose cells an earlier lemma has, too.  A cell must be changed only once."""
     uses = [
         ([i.initiation, i.consecution], list_members(graph, outline, i)) for i in outline.inductions.values()
@@ -154,7 +155,7 @@ def find_repeated_cells(graph: ProofGraph, outline: Outline) -> set[str]:
     return repeated
 
 
-def list_members(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> list[str]:
+def list_members(graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas) -> list[str]:
     """The conjuncts of an induction's invariant."""
     reached = (name for name in graph.reach(induction.roots) if name not in outline.derived)
     return [name for name in reached if graph.rows[name].role is not Role.STEP_GOAL]
@@ -174,7 +175,7 @@ def _list_texts(draft: Draft | None) -> Iterator[str]:
             yield from _list_texts(step.proof)
 
 
-def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]:
+def _write_preamble(graph: ConjunctGraph[Row], outline: Outline) -> Iterator[ModuleUnit]:
     yield from outline.assumptions.values()
     for name, row in graph.rows.items():
         if row.definition:
@@ -183,12 +184,14 @@ def _write_preamble(graph: ProofGraph, outline: Outline) -> Iterator[ModuleUnit]
     yield from outline.above.values()
 
 
-def _write_invariant(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> ModuleUnit:
+def _write_invariant(graph: ConjunctGraph[Row], outline: Outline, induction: InductionLemmas) -> ModuleUnit:
     body = "\n".join(f"/\\ {name}" for name in list_members(graph, outline, induction))
     return ModuleUnit("", induction.name, body, comment=Comment.INVARIANT)
 
 
-def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLemmas) -> Iterator[ModuleUnit]:
+def _write_induction(
+    graph: WrittenGraph, outline: Outline, induction: InductionLemmas
+) -> Iterator[ModuleUnit]:
     whole, system = induction.name, outline.system
     rows = [graph.rows[name] for name in list_members(graph, outline, induction)]
     columns = {column: cell.as_step(str(column)) for column, cell in sorted(induction.columns.items())}
@@ -199,7 +202,7 @@ def _write_induction(graph: ProofGraph, outline: Outline, induction: InductionLe
     yield ModuleUnit("LEMMA", induction.initiation, f"{system.init} => {whole}", join_steps(steps, [whole]))
 
     claim, steps = CellProof(whole, (whole,), system.step), list(columns.values())
-    if all(key.column != graph.stuttering_column for key in graph.plans):
+    if not induction.has_stuttering_cells:
         # Stuttering comes first, so that the steps that a repair appends are numbered in order.
         steps.append(replace(claim, action=system.unchanged, proof=induction.stuttering).as_step(STUTTERING))
     steps += (row.consecution.as_step() for row in rows if not columns or row.consecution.proof != OpenLeaf())
@@ -229,7 +232,7 @@ def _list_actions_once(proof: StepsProof, system: TransitionSystem) -> StepsProo
     return StepsProof((DraftStep("", "\n".join(lines)), *steps))
 
 
-def _write_step_lemma(graph: ProofGraph, outline: Outline, name: str) -> ModuleUnit:
+def _write_step_lemma(graph: WrittenGraph, outline: Outline, name: str) -> ModuleUnit:
     lemma = outline.step_lemmas[name]
     whole = lemma.induction.name
     cells = [graph.rows[goal].consecution for goal in lemma.goals]

@@ -16,13 +16,14 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import renamed_text, renamed_unit
 from tlaverify.induction.graph.cells import CellProof, deduplicate
-from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role, print_formula
+from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
 from tlaverify.induction.graph.minimise import check_edits
 from tlaverify.induction.graph.names import name_lemma
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words
+from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.simplify import NUMBERS, simplify_lemma
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical, subterms
@@ -36,7 +37,7 @@ from tlaverify.search.properties.proof.module import build_abbreviated_proof
 
 def collect_proofs(
     proofs: Iterable[tuple[str, ProofAttempt]], simpler: Mapping[Term, Term], abbreviate: bool
-) -> tuple[ProofGraph, Outline]:
+) -> tuple[WrittenGraph, Outline]:
     """Build the graph and the outline.  ``outline.theorems`` has the order of the proofs.
 
     proofs      at least one proved attempt, each with the preferred name of its theorem.
@@ -45,7 +46,7 @@ def collect_proofs(
     """
     found = [(theorem, attempt, _choose_source(attempt, abbreviate)) for theorem, attempt in proofs]
     first = found[0][1].checked
-    graph = ProofGraph(first.proof.problem.system)
+    graph = WrittenGraph(first.proof.problem.system)
     extends = deduplicate(name for _, _, source in found for name in source.extends)
     outline = Outline(first.name, extends, first.proof.outline.system)
     for _, attempt, source in found:
@@ -84,7 +85,7 @@ class _Entry:
 
     def __init__(
         self,
-        graph: ProofGraph,
+        graph: WrittenGraph,
         outline: Outline,
         attempt: ProofAttempt,
         simpler: Mapping[Term, Term],
@@ -162,7 +163,7 @@ class _Entry:
         preferred, comment = "Types" if role is Role.TYPES else unit.name, unit.comment
         if role is Role.GOAL:
             preferred, comment = f"{title}Inv", comment or Comment.RESTATED
-        elif role is Role.LEMMA and not row.consecution.is_consequence:
+        elif role is Role.LEMMA and not self._proof.graph.is_consequence(unit.name):
             preferred = name_lemma(formula, self._outline.taken)
         name = self._by_content[canonical(formula)] = self._outline.take_name(preferred)
         self._definitions[name] = ModuleUnit("", name, text, comment=comment)
@@ -183,9 +184,9 @@ class _Entry:
         self._names[proof.initiation] = induction.initiation
         self._names[proof.consecution] = induction.consecution
 
-        for name in proof.graph.rows:
+        for name, row in proof.write_graph().rows.items():
             if self._rename(name):
-                self._graph.add(self._build_row(name, restrictions))
+                self._graph.add(self._build_row(name, row, restrictions))
         for lemma, target, action in self._list_reasons():
             self._graph.reasons.setdefault((self._rename(lemma), self._rename(target)), action)
 
@@ -200,13 +201,12 @@ class _Entry:
         induction.stuttering = ByProof((*old.facts, *new.facts), (*old.definitions, *new.definitions))
         return induction, roots
 
-    def _build_row(self, name: str, restrictions: frozenset[Term]) -> GraphRow:
-        row = self._proof.graph.rows[name]
+    def _build_row(self, name: str, row: WrittenRow, restrictions: frozenset[Term]) -> WrittenRow:
         initiation, consecution = row.initiation, row.consecution
         if initiation is None:
             consecution = consecution.expand(self._abbreviations)
         unit = self._definitions.get(self._rename(name), ModuleUnit("", "", ""))
-        return GraphRow(
+        return WrittenRow(
             formula=self._simpler.get(row.formula, row.formula),
             role=self._find_role(name) if initiation else Role.STEP_GOAL,
             definition=unit.statement,

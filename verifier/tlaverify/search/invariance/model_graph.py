@@ -69,7 +69,7 @@ class ModelGraph:
 
     def _offer_to_learners(self, name: str, lemma: Lemma | None) -> None:
         row = self.graph.rows[name]
-        if row.role is Role.TYPES or row.consecution.is_consequence or name in self.lemmas:
+        if row.role is Role.TYPES or self.graph.is_consequence(name) or name in self.lemmas:
             return
         self.lemmas[name] = lemma or make_lemma(row.formula, -len(self.lemmas) - 1)
         self.statements[name] = state_lemma(self.lemmas[name])

@@ -18,13 +18,13 @@ from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.consequences import derive_goals, drop_implied_lemmas, drop_weaker_types
 from tlaverify.induction.graph.counting import cite_counting_lemmas
-from tlaverify.induction.graph.graph import ProofGraph
 from tlaverify.induction.graph.guards import use_common_guard
 from tlaverify.induction.graph.minimise import drop_unreached_definitions, minimise_steps
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.reasons import explain_lemmas
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import write_proof
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.results import CheckKind
@@ -48,7 +48,7 @@ class GeneratedModule:
 
     version: Version
     theorems: Mapping[str, str]
-    graph: ProofGraph | None
+    graph: WrittenGraph | None
     roots: Mapping[str, Sequence[str]]
 
 
@@ -166,7 +166,9 @@ def _write_from_graph(
     return None
 
 
-def _shorten(graph: ProofGraph, outline: Outline, trials: CellTrials, is_final: bool, restate: bool) -> None:
+def _shorten(
+    graph: WrittenGraph, outline: Outline, trials: CellTrials, is_final: bool, restate: bool
+) -> None:
     """``restate``: whether to make the changes that a later theorem may not survive."""
     outline.drop_repeated_assumptions()
     drop_weaker_types(graph, outline, trials)

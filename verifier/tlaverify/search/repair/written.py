@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
 
-from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.graph import Role
+from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.term import Term
 from tlaverify.language.syntax import ast
 from tlaverify.models.systems.unfold import unfold_head
@@ -89,7 +90,7 @@ def _list_assumptions(
     return tuple(found.values())
 
 
-def _list_lemmas(graph: ProofGraph, roots: Sequence[str], goal: str) -> Iterator[UsedLemma]:
+def _list_lemmas(graph: WrittenGraph, roots: Sequence[str], goal: str) -> Iterator[UsedLemma]:
     """The conjuncts that a theorem needs besides the types and its own goal, which is called ``goal``."""
     reached = graph.reach(roots)
     lemmas = [name for name in reached if name not in roots and graph.rows[name].role is not Role.TYPES]

@@ -121,7 +121,7 @@ def _derive_from_related(run: InferenceRun) -> Proposals[Feedback | None]:
     read = {}
     for name, row in run.shared.proved.rows.items():
         common = own.intersection(variables_in(row.formula, definitions))
-        if common and not row.consecution.is_consequence:
+        if common and not run.shared.proved.whole.graph.is_consequence(name):
             read[name] = common
     if len(read) == run.implied_by or own != set().union(*read.values()):
         return None
