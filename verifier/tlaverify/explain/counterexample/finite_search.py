@@ -215,7 +215,8 @@ class _FiniteSearch:
         }
         orders = (f.args for f in facts if is_builtin(f, "<") and all(a in constants for a in f.args))
         sizes = tuple({constants[smaller]: 1 for smaller, _ in orders}.items())
-        return [replace(scopes[0], naturals=3, sizes=sizes)] if sizes else []
+        naturals = max(3, *(scope.naturals for scope in scopes))
+        return [replace(scopes[0], naturals=naturals, sizes=sizes)] if sizes else []
 
     def _scopes_of_bounds(self, scopes: Sequence[SearchBounds]) -> tuple[SearchBounds, ...]:
         """A scope for an uncited ASSUME such as ``Timeout >= 10``, which may exclude all the others."""

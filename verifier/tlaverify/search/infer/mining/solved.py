@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import find_counterexample
@@ -17,8 +18,8 @@ from tlaverify.models.systems.verification_conditions import consecution
 from tlaverify.models.traces.walks import FAILURES, Walks
 from tlaverify.solvers.incremental import Open
 
-_SCOPES: Final = (QUICK[0], QUICK[-2])
-"""Sets of two elements, with few and with more numbers."""
+_SCOPES: Final = (QUICK[0], replace(QUICK[0], naturals=3), replace(QUICK[0], naturals=4))
+"""Two elements in a set, and ever more numbers.  If ``0 < Skew < Term``, only the last has one above Term."""
 _BUDGET: Final = 2_000_000
 """Z3's resource units for one scope, about half a second."""
 _STATES: Final = 200
