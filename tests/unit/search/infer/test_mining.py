@@ -166,10 +166,14 @@ Inv == \A i, j \in stored : ShelfOf(i) \in Shelf /\ (ShelfOf(i) = ShelfOf(j) => 
 """
 
 
-def test_a_table_with_a_dummy_for_other_keys_bounds_its_keys_openly(tmp_path: Path) -> None:
-    found = answer(tmp_path, SHELVES, 'Item = {"a", "b"} Shelf = {"top", "low"}')
+def test_a_table_with_a_dummy_for_other_keys_bounds_its_keys_only_by_an_assume(tmp_path: Path) -> None:
+    """The bound hides behaviours, so it is only offered (ADR 089)."""
+    constants, bound = 'Item = {"a", "b"} Shelf = {"top", "low"}', r'Item \subseteq {"a", "b"}'
+    assert answer(tmp_path, SHELVES, constants).status is Status.VIOLATED
+    assumed = f"ASSUME {bound}\nASSUME \\A i \\in Item : ShelfOf(i) \\in Shelf\n"
+    found = answer(tmp_path, SHELVES + assumed, constants)
     assert found.status is Status.PROVED
-    assert found.attempt is not None and r'Item \subseteq {"a", "b"}' in (found.attempt.proof or "")
+    assert found.attempt is not None and bound in (found.attempt.proof or "")
 
 
 def test_a_table_with_a_real_value_for_other_keys_does_not_bound_them(tmp_path: Path) -> None:
