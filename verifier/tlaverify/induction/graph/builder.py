@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.induction.graph.cells import (
@@ -157,8 +158,11 @@ class CellBuilder:
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)
         self.outline.theorems[self.safe] = tuple(self.graph.rows)
 
-    def write_module(self, omitted: Mapping[CellKey, str] | None = None) -> ProofModule:
-        return write_proof(self.write_graph(omitted), self.outline, with_numbers=False)
+    def write_module(
+        self, omitted: Mapping[CellKey, str] | None = None, more: Iterable[str] = ()
+    ) -> ProofModule:
+        """``more`` has the names of units to write although no final theorem uses them."""
+        return write_proof(self.write_graph(omitted), self.outline, with_numbers=False, more=more)
 
     def write_graph(self, omitted: Mapping[CellKey, str] | None = None) -> WrittenGraph:
         """Build the steps of all rows, and complete the outline.  An open cell shows its last attempt.
@@ -192,7 +196,8 @@ class CellBuilder:
 
     def _omit(self, key: CellKey, lemma: str) -> CellProof:
         cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))
-        self.outline.above[lemma] = ModuleUnit("LEMMA", lemma, cell.statement)
+        if all(unit.name != lemma for unit in self.outline.own):
+            self.outline.on_own[lemma] = ModuleUnit("LEMMA", lemma, cell.statement, comment=Comment.OPEN)
         return replace(cell, proof=ByProof((lemma,)))
 
     def _join_cases(self, by_column: Mapping[int, CellProof]) -> CellProof:
