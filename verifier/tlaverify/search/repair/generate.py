@@ -124,7 +124,7 @@ def prove_without(
         return None
     proof, module = attempt.checked.proof, attempt.checked.module
     uncited = {name: "" for formula, name in proof.scope.optional.items() if formula in assumptions}
-    source = write_proof(proof.graph, replace(proof.outline, cited_for=uncited), with_numbers=False)
+    source = write_proof(proof.write_graph(), replace(proof.outline, cited_for=uncited), with_numbers=False)
     trials = CellTrials(Checker(prover), workspace, module.path, tuple(module.roots))
     checked = check_module(proof, source, trials, MOST_PASSES)
     if checked.interrupted:
