@@ -12,7 +12,6 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
-    Kind,
     Level,
     Num,
     Symbol,
@@ -172,7 +171,7 @@ def _match_type(system: TransitionSystem, part: Term) -> tuple[Symbol, Term] | N
     left, right = part.args
     if (
         not isinstance(left, Apply)
-        or left.op.kind is not Kind.VARIABLE
+        or left.op not in system.variables
         or variables_in(right, system.definitions)
     ):
         return None

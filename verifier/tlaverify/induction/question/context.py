@@ -182,6 +182,7 @@ class QuestionContext:
                 hint_flag=question.hint_flag,
                 using=key,
             )
+            module = replace(module, variables=self.subject.system.variables)  # it may leave some out
             system = in_module(self.subject.system, module)
             if from_model:
                 additions = replace(additions, places=locate_instantiated_assumptions(system.module))

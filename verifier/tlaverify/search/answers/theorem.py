@@ -17,7 +17,8 @@ from tlaverify.induction.engine.turns import ScheduledJob, Scheduler
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, Subject, find_check
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term, conjunction
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
@@ -75,7 +76,7 @@ def prove_property(
             return None
         context = QuestionContext(
             question=Question(path),
-            subject=Subject(program, system, None, (check,)),
+            subject=Subject(program, _drop_other_variables(system, check.formula), None, (check,)),
             workspace=workspace,
             prover=prover,
             roots=tuple(roots),
@@ -112,6 +113,13 @@ def prove_property(
     extends = tuple(name for name in module.extends[1:] if _adds_names(name, theorem))
     instances = tuple(unit.instance_of for unit in module.units if unit.instance_of)
     return PropertyProof(attempt, numbered(as_one_proof(module)), extends, instances)
+
+
+def _drop_other_variables(system: TransitionSystem, formula: Term) -> TransitionSystem:
+    """A module may have several specifications.  The variables of the others would have no initial value."""
+    mentioned = set(variables_in(conjunction([system.specification, formula]), system.definitions))
+    variables = tuple(variable for variable in system.variables if variable in mentioned)
+    return replace(system, module=replace(system.module, variables=variables))
 
 
 def _may_be_unfair(attempt: ProofAttempt, system: TransitionSystem) -> bool:
