@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
-from functools import cached_property
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
 from hashlib import sha256
 from pathlib import Path
 
@@ -26,6 +26,7 @@ from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.language.semantics.files import state_of
+from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.models.modelcheck.exploration import ExplorationListener
@@ -33,6 +34,7 @@ from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Finding, Status
 from tlaverify.models.states.tlc.record import ModelRecord
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.identity import program_identity
 
 
@@ -52,7 +54,9 @@ class ExploredModel:
 
     @property
     def name(self) -> str:
-        return shown_path(str(self.file))
+        values = self.model.model.record.initialised if self.model else ()
+        text = ", ".join(f"{name} = {show_value(value)}" for name, value in values)
+        return shown_path(str(self.file)) + (f" ({text})" if text else "")
 
     @property
     def exit_code(self) -> Exit:
@@ -100,12 +104,22 @@ class ModelExplorer:
     """
 
     def __init__(
-        self, project: Project, run: Run, request: CheckRequest, tell: Callable[[Sequence[Diagnostic]], None]
+        self,
+        project: Project,
+        run: Run,
+        request: CheckRequest,
+        tell: Callable[[Sequence[Diagnostic]], None],
+        token: Cancellation | None = None,
     ) -> None:
         self._project, self._run, self._tell = project, run, tell
         self._task, self._checkpoints = request.task, request.checkpoints
         options = request.options
         self._resources = resources_of(options.jobs, options.memory, options.cluster)
+        self._symbolic = None
+        if (depth := request.task.symbolic_depth) is not None:
+            from tlaverify.induction.symbolic import SymbolicExploration
+
+            self._symbolic = partial(SymbolicExploration, depth=depth, options=options, token=token)
 
     @cached_property
     def _theorems(self) -> list[SpecTheorem]:
@@ -118,6 +132,14 @@ class ModelExplorer:
         name = _digest(Path.cwd(), model.record, self._task)
         texts = sorted(model.program.states.items())
         return CheckpointFile(self._checkpoints / name[:32], _digest(name, program, config_state, texts))
+
+    def initialise(self, record: ModelRecord, roots: Sequence[Path]) -> list[ModelRecord]:
+        """A record for each choice of constants that ``--cinit`` allows.  Raises DiagnosticError."""
+        from tlaverify.induction.finite.constants import list_initialised
+
+        assert record.config is not None
+        model = ConfiguredModel(self._project.workspace(), record.config, roots, overrides=record).model
+        return [replace(record, initialised=values) for values in list_initialised(model)]
 
     def explore(
         self, record: ModelRecord, roots: Sequence[Path], listener: ExplorationListener
@@ -141,6 +163,7 @@ class ModelExplorer:
                 overrides=record,
                 simulation=task.simulation,
                 reach=task.reach,
+                explorer=self._symbolic,
             )
             if checkpoint := self._checkpoint_file(model.model, config_state):
                 self._tell(model.resume(checkpoint, ExplorationListener(violated, listener.status)))

@@ -53,7 +53,7 @@ def pick_element(grounder: Grounder, members: Symbolic, most: int | None = None)
     if space is not None and is_large and space.op == "filter":
         return pick_element(grounder, space.parts[0], most if space.most is None else space.most)
     if space is not None and is_large and space.op == "\\cup":
-        parts = [part for part in space.parts if estimate_size(grounder, part)]
+        parts = _list_united(grounder, members)
         return pick_among(grounder, [pick_element(grounder, part, most) for part in parts])
     elements, defined = grounder.list_elements(members)
     return or_undefined(grounder.combine.restrict(pick_among(grounder, [e for e, _ in elements]), defined))
@@ -114,8 +114,10 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
             )
         grounder.combine.is_sparse = True
         # With its own unknowns, each kind of message is seen only by the formulas that are about it.
-        kinds = [kind for kind in _list_united(grounder, base) for _ in range(most)]
-        return ListedSet([(_pick_inner(grounder, kind), _new_membership(grounder)) for kind in kinds])
+        guards = {kind: _new_prefix(grounder, most) for kind in _list_united(grounder, base)}
+        return ListedSet(
+            [(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own]
+        )
     elements, defined = grounder.list_elements(base)
     chosen = [
         (element, grounder.circuit.and_((guard, _new_membership(grounder)))) for element, guard in elements
@@ -124,12 +126,12 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
 
 
 def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:
+    """The parts of a union, without the empty ones.  An undefined part has no size either, but must stay."""
     space = as_space(grounder, members)
-    if space is None or space.op != "\\cup":
-        return [members]
-    return [
-        kind for part in space.parts if estimate_size(grounder, part) for kind in _list_united(grounder, part)
-    ]
+    if space is not None and space.op == "\\cup":
+        return [kind for part in space.parts for kind in _list_united(grounder, part)]
+    is_empty = not estimate_size(grounder, members) and grounder.list_elements(members) == ([], TRUE)
+    return [] if is_empty else [members]
 
 
 def _pick_function(grounder: Grounder, space: Space, most: int | None) -> Symbolic:
@@ -158,10 +160,16 @@ def _pick_sequence(grounder: Grounder, space: Space, most: int | None) -> Symbol
     if most is None:
         length = grounder.limits.length
         most = grounder.cut_size(length, f"sequences of at most {length} elements")
+    there = _new_prefix(grounder, most)
+    return make_sequence([_pick_inner(grounder, space.parts[0]) for _ in there], there)
+
+
+def _new_prefix(grounder: Grounder, count: int) -> list[Lit]:
+    """Unknown literals, each of which implies those before it."""
     there = [TRUE]
-    for _ in range(most):
+    for _ in range(count):
         there.append(grounder.circuit.and_((there[-1], _new_membership(grounder))))
-    return make_sequence([_pick_inner(grounder, space.parts[0]) for _ in range(most)], there[1:])
+    return there[1:]
 
 
 def _pick_inner(grounder: Grounder, members: Symbolic) -> Symbolic:

@@ -31,7 +31,7 @@ INTERNAL_ERROR: Final = "internal error"
 _CELLS_PER_TASK: Final = 24
 _CELLS_PER_BRIEF_TASK: Final = 64
 """Each task grounds the invariant again.  The tasks must not depend on the number of workers."""
-_BRIEF_MEMORY: Final = 300
+_BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
 
@@ -63,6 +63,11 @@ class CellDecider:
     def is_decisive(self) -> bool:
         """Whether a cell that holds for these constants needs no proof."""
         return self.only_model or self.constants.is_complete
+
+    @property
+    def kept(self) -> tuple[str, ...]:
+        """The definitions that must not be split, because the question is about their replacements."""
+        return self.constants.replaced if self.only_model else ()
 
     def decide(
         self,
@@ -140,6 +145,8 @@ class CellDecider:
         systems = []
         for instance in self.constants.instances:
             system = FixedSystem.of(instance, terms, self.prover.options, self.system.definitions)
+            if self.constants.unknowns:
+                system = replace(system, unknowns=self.constants.unknowns, assumed=tuple(self.system.assumed))
             sizes = {v: evaluate(size, system.interpret({}, None, ())) for v, size in self.generated.items()}
             systems.append(
                 replace(system, generated={v: n for v, n in sizes.items() if isinstance(n, int) and n > 0})
@@ -191,7 +198,7 @@ class CellDecider:
         written = {
             symbol: own for symbol, own in self.system.module.definitions.items() if symbol not in constants
         }
-        return replace(system, constants=constants, definitions={**written, **kept})
+        return replace(system, constants=constants, definitions={**kept, **written}, aliases={})
 
 
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:

@@ -25,10 +25,9 @@ from tlaverify.encodings.finite.symbolic import (
     Ternary,
     split,
 )
-from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state
+from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
 from tlaverify.kernel.term import Term, builtin
-from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.values import Value
 
 
@@ -107,7 +106,11 @@ class _Unrolling:
         open_ = {**task.invariants, **task.steps}
         for depth in range(task.depth + 1):
             self._add_step(task.next if depth else task.init)
-            if not depth and solver.is_satisfiable() is False:
+            if (
+                not depth
+                and self._search.find([], partial(self._replay, "", builtin("FALSE")))
+                is NoModel.UNSATISFIABLE
+            ):
                 raise _Stop(NO_INITIAL_STATE)
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):
@@ -167,7 +170,9 @@ class _Unrolling:
         states = tuple(decode_state(state, model) for state in self._states)
         claims = [(task.init, states[0], states[0]), *((task.next, *pair) for pair in pairwise(states))]
         claims.append((builtin("~", formula), states[-2 if name in task.steps else -1], states[-1]))
-        if all(truth(claim, task.system.interpret(s, t, witnesses)) is True for claim, s, t in claims):
+        if all(
+            (evaluate_claim(claim, task.system.interpret(s, t, witnesses)) is True) for claim, s, t in claims
+        ):
             return ShortestViolation(name, states, witnesses)
         return None
 

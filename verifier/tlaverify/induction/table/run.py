@@ -13,40 +13,34 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
-from tlaverify.induction.finite.constants import choose_constants
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
 from tlaverify.induction.graph.prover import UNREADABLE
-from tlaverify.induction.graph.trials import explain_failure, list_obligations
+from tlaverify.induction.graph.trials import explain_failure
 from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.missing_assumptions import guess_assumptions
-from tlaverify.induction.premises.shapes import list_typed
+from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.problem.additions import list_missing_modules
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.pacing import has_assertions
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.added_types import find_missing_types
-from tlaverify.induction.table.columns import list_columns, with_finer_actions
+from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
-from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.fixed_cells import FixedCells, make_decider
 from tlaverify.induction.table.in_model import check_in_model
 from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
-from tlaverify.induction.table.reading import (
-    list_initialisers,
-    list_left_out,
-    list_properties,
-    read_candidate,
-    read_last_proof,
-)
+from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
-from tlaverify.induction.table.start import list_generated, starts_from_candidate
+from tlaverify.induction.table.start import starts_from_candidate
 from tlaverify.induction.table.table import (
     CellStatus,
     ConjunctRow,
@@ -63,12 +57,14 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
+from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
 from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
+from tlaverify.models.systems.initialisers import list_initialisers
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 from tlaverify.solvers.schedule.cache import DISAGREES
@@ -81,6 +77,8 @@ _SEARCHED_STATES: Final = 5_000
 
 They take about as long as a small table.
 """
+_FEW_STATES: Final = 1_000
+"""The same if no cell has a counterexample for the fixed constants."""
 _FORMULA_WIDTH: Final = 88
 """A formula is printed with an indentation, and should still fit into 100 columns."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
@@ -98,13 +96,9 @@ def check_candidate(
     KeyboardInterrupt if the input has not been read yet.
     """
     context, given = read_candidate(question, prover, options, workspace)
-    system, _ = context.assume_model()
     invariant = conjunction([formula for _, formula in given])
-    constants = choose_constants(system, context.subject.model, invariant, options.fixed_constants)
-    kept = constants.replaced if options.fixed_constants else ()
-    system = with_finer_actions(system, {s: d for s, d in system.definitions.items() if s.name not in kept})
-    generated = list_generated(context.subject) if options.fixed_constants else {}
-    decider = CellDecider(system, constants, prover, options.fixed_constants, generated)
+    decider = make_decider(context, invariant, options.fixed_constants)  # it has split Next into actions
+    system, kept = decider.system, decider.kept
     types = find_missing_types(context.subject, decider, invariant, lambda: options.status("checking types"))
     table = _fill_table(_Run(context, decider, given, split_candidate(system, given, kept, types), options))
     if _is_spoiled_by_types(table):
@@ -164,7 +158,7 @@ class _Run:
         prover, cache = context.prover, options.cache
         invariant = {conjunct.name: conjunct.formula for conjunct in candidate.conjuncts}
         whole = conjunction([*invariant.values()])
-        self._typed = list_typed(self._system, whole)
+        self._typed = list_typed(self._system, whole) | list_assigned(self._system, whole)
         typing = extract_typing(self._system, whole, "") or _NO_TYPES
         self._problem = Problem(self._system, candidate.formula, "", typing, context.assume_model()[1])
         self._checker = Checker(prover, cache.outcomes if cache else None, self._on_result)
@@ -194,7 +188,7 @@ class _Run:
         search = CounterexampleSearch(
             self._system, candidate, self._checker, prover.pool.open_context, self._on_ask
         )
-        self._fixed = FixedCells(decider, invariant, search, self._on_ask, self._on_refuted)
+        self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
         self.cells = PremiseSearch(
@@ -216,8 +210,9 @@ class _Run:
         return all(map(self._fixed.suffices, self._graph.list_open_cells()))
 
     def check_assumptions(self) -> None:
-        """Refuse contradictory assumptions."""
-        if not (self._options.fixed_constants and self._fixed.decider.constants.instances):
+        """Refuse contradictory assumptions, and those that only the proof file makes."""
+        self.cells.theorems.require_no_assumption()
+        if not (self._options.fixed_constants and self._fixed.decider.constants.is_given):
             self._unmet = self._search_unless_failed(
                 "contradiction", lambda: require_consistent(self._problem, self._context.prover)
             )
@@ -262,16 +257,22 @@ class _Run:
 
     def _explore(self, names: Set[str]) -> None:
         conjuncts = (c for c in self._candidate.conjuncts if c.name in names - {self._candidate.added})
+        seems_true = all(map(self._fixed.is_unrefuted, self._graph.list_open_cells()))
         find_violations(
             self._context,
             self._options.fixed_constants or self._fixed.is_refuted_in_model,
             [Check(CheckKind.INVARIANT, conjunct.name, conjunct.formula) for conjunct in conjuncts],
-            self._options.max_states or _SEARCHED_STATES,
+            self._options.max_states or (_FEW_STATES if seems_true else _SEARCHED_STATES),
             lambda answer: self._violated.update({answer.check.name: answer}),
         )
 
     def check_model(self) -> None:
         """The TLC model may replace definitions, or have errors that no cell shows."""
+        if self._options.fixed_constants and has_assertions(self._context.subject):
+            message = "--fixed-constants does not check the calls of Assert"
+            self._warnings += (
+                Diagnostic("weak-check", message, severity="note", hints=("verify check does",)),
+            )
         if self._violated or self._options.fixed_constants:
             return
         states = self._options.max_states
@@ -317,6 +318,7 @@ class _Run:
                 scope.specification, scope.print_operand(self._candidate.formula), definitions
             ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            assumed_digests=tuple(statement_digest(f, self._system.definitions.get) for _, f in assumptions),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             added_types=self._candidate.added,
             constants=self._fixed.decider.constants,
@@ -324,7 +326,7 @@ class _Run:
             is_answered=is_answered,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
             mended=self._view.list_mended(),
-            initialisers=list_initialisers(self._system),
+            initialisers=() if subject.initialiser else list_initialisers(self._system),
             unsaid=tuple(map(self._show, unsaid)),
             proof=self._write_file() if is_proved and is_answered and not in_model.violated else None,
             objection=self._objection,
@@ -352,6 +354,9 @@ class _Run:
 
     def _on_ask(self) -> None:
         self._asked += 1
+        self._show_progress()
+
+    def _show_progress(self) -> None:
         rows: LiveCells = {}
         for key in self._view.keys:
             rows.setdefault(key.conjunct, []).append(self._view.find_status(key))
@@ -393,16 +398,21 @@ class _Run:
     def _check_proof(self) -> tuple[str, float]:
         """An objection to the proof, if there is one, and the nominal seconds of its hardest step."""
         text = self._module.write_needed(self._list_omitted()).text()
-        holding = [self._view.lemmas[key] for key in self._view.keys if self._fixed.suffices(key)]
+        omitted = self._list_omitted().items()
+        granted = [
+            f"{self._builder.outline.name}!{name}" for key, name in omitted if self._fixed.suffices(key)
+        ]
         snapshot = self._trials.read(text)
-        results = self._trials.check(list_obligations(snapshot), ALL_PASSES)
+        results = self._trials.check(
+            [o for t in snapshot.theorems.values() if t.id not in granted for o in t.obligations], ALL_PASSES
+        )
         claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._disagreements),
             *(f"{r.step} is not proved: {explain_failure(r)}" for r in results if not r.proved),
             self._context.find_objection(
-                claim, self._list_assumed(), snapshot, results, omitted=holding, theorem=self._builder.safe
+                claim, self._list_assumed(), snapshot, results, granted=granted, theorem=self._builder.safe
             )
             or "",
         )

@@ -196,7 +196,7 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.INDUCTIVE:
         return NextStep("write the proof module", command(table, "--write"))
     if conclusion is Inductiveness.HOLDS:
-        return NextStep("prove it for all constants", command(replace(table, only_model=False)))
+        return NextStep("go on to a proof", command(replace(table, only_model=False)))
     if (
         table.initialisers
         and not table.constants.is_given
@@ -292,6 +292,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
         ("spec", question.specification),
         ("config", configuration),
         *(("assume", formula) for formula in question.assumed),
+        *(("assume", formula) for formula in subject.initialiser if infer),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
     return shlex.join(
@@ -300,7 +301,7 @@ def command(table: InductionTable, *more: str, infer: bool = False) -> str:
             "infer" if infer else "inductive",
             str(question.file),
             *words,
-            *question.overrides.flags(),
+            *(replace(question.overrides, cinit="") if infer else question.overrides).flags(),
             *(["--fixed-constants"] if table.only_model and not infer else []),
             *more,
         ]
