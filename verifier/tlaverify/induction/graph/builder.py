@@ -26,6 +26,7 @@ from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, StepLem
 from tlaverify.induction.graph.scope import AT_MOST_ONE, ProofScope
 from tlaverify.induction.graph.sizes import SizeFacts
 from tlaverify.induction.graph.writer import find_cell_id, write_proof
+from tlaverify.induction.graph.written import WrittenGraph, WrittenRow
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.problem import Problem
@@ -160,10 +161,13 @@ class CellBuilder:
     def write_module(
         self, omitted: Mapping[CellKey, str] | None = None, more: Iterable[str] = ()
     ) -> ProofModule:
-        """Enter the cells into the rows, and write the module.  An open cell shows its last attempt.
+        """``more`` has the names of units to write although no final theorem uses them."""
+        return write_proof(self.write_graph(omitted), self.outline, with_numbers=False, more=more)
+
+    def write_graph(self, omitted: Mapping[CellKey, str] | None = None) -> WrittenGraph:
+        """Build the steps of all rows, and complete the outline.  An open cell shows its last attempt.
 
         omitted  the cells that instead cite a lemma without a proof, each with the name of its lemma.
-        more     the names of units to write although no final theorem uses them.
         """
         graph = self.graph
         cells: dict[str, dict[int, CellProof]] = {name: {} for name in (WHOLE, *graph.rows)}
@@ -173,18 +177,22 @@ class CellBuilder:
             elif not graph.is_in_proved_column(key):
                 last = graph.failures[key].plan if key in graph.failures else plan
                 cells[key.conjunct][key.column] = self.build_cell(key, last)
+        written = WrittenGraph(graph.system)
         for name, row in graph.rows.items():
-            row.initiation = cells[name].pop(INIT, None)
-            if cells[WHOLE]:
-                row.consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the columns
+            initiation = cells[name].pop(INIT, None)
+            consecution = CellProof(name, proof=OpenLeaf())  # unless it has cells beside the whole columns
             if cells[name]:
-                row.consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+                consecution = cells[name].get(NEXT) or self._join_cases(cells[name])
+            written.rows[name] = WrittenRow(
+                row.formula, row.role, row.definition, initiation=initiation, consecution=consecution
+            )
+        self._induction.has_stuttering_cells = any(k.column == graph.stuttering_column for k in graph.plans)
         self._induction.columns = cells[WHOLE]
         self._induction.stuttering = self.prove_stuttering(graph.conjuncts)
         if step_goals := tuple(graph.select(Role.STEP_GOAL)):
             stuttering = self.prove_stuttering(graph.rows)
             self.outline.step_lemmas[self.step_lemma] = StepLemma(self._induction, step_goals, stuttering)
-        return write_proof(graph, self.outline, with_numbers=False, more=more)
+        return written
 
     def _omit(self, key: CellKey, lemma: str) -> CellProof:
         cell = self.state_cell(key, CellPlan(tuple(self.graph.rows)))
