@@ -14,6 +14,7 @@ from typing import Final
 
 from tlaverify.check.session.usage import UsageProblem
 
+_MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 _BOM: Final = b"\xef\xbb\xbf"
 _LINE: Final = re.compile(r"[^\r\n]*(\r\n|\r|\n|\Z)")
 _MARK: Final = "\\* Written by verify, which replaces this file only while nobody has changed it: "
@@ -127,3 +128,11 @@ def _lines(text: str) -> Iterator[tuple[str, str]]:
 
 def _digest(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8")).hexdigest()[:16]
+
+
+def check_module_name(path: Path | None, flag: str) -> None:
+    """Raise UsageProblem unless a module can have the name of this file."""
+    if path is not None and (path.suffix != ".tla" or not _MODULE_NAME.match(path.stem)):
+        raise UsageProblem(
+            f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
+        )

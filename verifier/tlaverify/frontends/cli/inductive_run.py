@@ -11,13 +11,13 @@ from tlaverify.api.induction import InductiveResult, inductive
 from tlaverify.api.job import Job
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
-from tlaverify.frontends.cli.traces import check_module_name
 from tlaverify.induction.table.table import Cell, LiveCells
 from tlaverify.induction.written.target import ProofTarget
 from tlaverify.report.document import Document, to_json

@@ -3,26 +3,14 @@
 from __future__ import annotations
 
 import json
-import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
-from tlaverify.check.session.module_files import require_generated, write_generated
-from tlaverify.check.session.usage import UsageProblem
+from tlaverify.check.session.module_files import check_module_name, require_generated, write_generated
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.trace_tlc import TlcModule
     from tlaverify.models.traces.trace import Trace
-
-_MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
-
-
-def check_module_name(path: Path | None, flag: str) -> None:
-    """Raise UsageProblem unless a module can have the name of this file."""
-    if path is not None and (path.suffix != ".tla" or not _MODULE_NAME.match(path.stem)):
-        raise UsageProblem(
-            f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
-        )
 
 
 def check_module_file(path: Path | None, flag: str) -> None:

@@ -169,7 +169,7 @@ def _infer(
 def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
     from tlaverify.api.documents.inductive import inductive_document
     from tlaverify.api.documents.models import configured_checks
-    from tlaverify.frontends.cli.traces import check_module_name
+    from tlaverify.check.session.module_files import check_module_name
     from tlaverify.induction.written.target import ProofTarget
 
     if file := given.get("proof_file"):
