@@ -115,3 +115,18 @@ def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
     edit(ask("Desk.tla --write")["written"], "\\* An open cell", f"{text}\n\\* An open cell")
     found = ask("Desk.tla")
     assert found["exit"] != 0 and not found["cells"] and "no cell" in found["diagnostics"][0]["message"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("question", "old", "new"),
+    [
+        ("Seal.tla -p IndInv --assume Enough", "2 * Need > N + T", "2 * Need > T"),
+        ("Bracha.tla -p Inv", ">= T + 1", ">= T"),
+        ("Tally.tla -p IndInv", "top' = top + 1", "top' = top"),
+    ],
+)
+def test_thresholds_and_counts_are_proved_for_every_size(ask: Ask, question: str, old: str, new: str) -> None:
+    assert "every size" in ask(question)["summary"]
+    edit(question.split(maxsplit=1)[0], old, new)
+    assert ask(f"{question} -x")["exit"] == 10

@@ -138,16 +138,16 @@ class ProofScope:
         proof = ByProof(
             tuple(assumed), deduplicate((*self.list_definitions([fact]), *self._assumed_predicates))
         )
-        return self._add_theorem(preferred, self.print_block(fact), proof)
+        return self.add_theorem(preferred, self.print_block(fact), proof)
 
     def add_set_fact(self, fact: str) -> str:
         """Make a theorem of FiniteSetTheorems or one of our corollaries available, and return its name."""
         if corollary := write_corollaries(self.taken).get(fact):
-            fact = self._add_theorem(fact, *corollary)
+            fact = self.add_theorem(fact, *corollary)
         self.outline.libraries[fact] = ("FiniteSetTheorems",)
         return fact
 
-    def _add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
+    def add_theorem(self, preferred: str, statement: str, proof: Draft) -> str:
         name = pick_unused_name(preferred.replace("!", ""), self.taken)
         self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
         return name
@@ -180,7 +180,7 @@ class ProofScope:
     def _add_outsiders(self) -> Iterator[str]:
         for symbol, fact in self._outsiders.items():
             name = called(symbol, self._names)
-            yield self._add_theorem(
+            yield self.add_theorem(
                 f"{name}IsOutside", self.print_block(fact), ByProof(("NoSetContainsEverything",), (name,))
             )
 
@@ -209,7 +209,7 @@ class ProofScope:
         theorem = pick_unused_name(f"{name.replace('!', '')}Definition", self.taken)
         if theorem not in self.outline.above:
             equation = state_defining_equation(self._system.definitions[helper], self.taken)
-            self._add_theorem(theorem, self.print_block(equation), ByProof((), (name,)))
+            self.add_theorem(theorem, self.print_block(equation), ByProof((), (name,)))
         return theorem
 
     def _cite_operator_facts(self, proof: ByProof, terms: Sequence[Term], is_action: bool) -> ByProof:

@@ -63,6 +63,10 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("hard-cells", PremiseSearch.decide_hard_cells),
     # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
     Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
+    # A count that changes by one is easy once its set has no bound variable.
+    Sweep("pointwise", PremiseSearch.prove_pointwise),
+    # Guards that count votes need to know which sets are larger, and which intersect.
+    Sweep("thresholds", PremiseSearch.cite_thresholds),
     # A cell that holds for the constants is probably true, and a large table has slow scopes.
     Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
     # Most open cells are false or lack a premise, and a small counterexample shows which.

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import chain
 from typing import Final
 
@@ -26,7 +26,9 @@ from tlaverify.induction.problem.families import guess_family_facts, guess_famil
 from tlaverify.induction.table.counterexamples import Scopes
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.pointwise import list_pointwise_plans
 from tlaverify.induction.table.rounds import Round
+from tlaverify.induction.table.thresholds import ThresholdTheorems
 from tlaverify.induction.written.theorems import UserTheorems
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.states.constants import small_instances
@@ -185,15 +187,25 @@ class PremiseSearch:
                 )
 
     def cite_stated_cells(self) -> None:
-        self._try_in_turn(self.theorems.list_direct_plans)
+        self._try_in_turn(self.theorems.list_direct_plans, self.list_open())
 
     def cite_theorems(self) -> None:
         if not self.fixed.refuted:
-            self._try_in_turn(self.theorems.list_plans)
+            self._try_in_turn(self.theorems.list_plans, self.list_open())
 
-    def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
+    def prove_pointwise(self) -> None:
+        self._try_rationed(partial(list_pointwise_plans, self.builder))
+
+    def cite_thresholds(self) -> None:
+        self._try_rationed(ThresholdTheorems(self.builder, self.prover).list_plans)
+
+    def _try_rationed(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
+        for batch in self._ration():
+            self._try_in_turn(suggest, filter(self.fixed.is_unrefuted, batch))
+
+    def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]], keys: Iterable[CellKey]) -> None:
         """Each cell may rest on those that were proved before it."""
-        for key in self.list_open():
+        for key in keys:
             for plan in suggest(key):
                 self._try_plans(Depth.GLANCE, {key: replace(plan, effort=plan.effort or FIRST_PASSES)})
                 if key in self._graph.proved:

@@ -98,6 +98,15 @@ class AssumedConstraints:
                 chosen_by = sorted(range(1 << len(items)), key=lambda n: -n.bit_count())
                 yield from (frozenset(e for i, e in enumerate(items) if n >> i & 1) for n in chosen_by)
 
+    def proper_subsets(self, symbol: Symbol, chosen: Constants) -> Iterator[Value]:
+        r"""A nonempty subset of each size, for an ASSUME such as ``Faulty \subseteq Proc``."""
+        for part, _ in self._parts:
+            if (whole := _superset(part, symbol)) and isinstance(
+                found := self.value(whole, chosen), frozenset
+            ):
+                items = ORDER.sorted(found)[:_MAX_SUBSETS]
+                yield from (frozenset(items[:size]) for size in range(1, len(items)))
+
     def is_typed(self, symbol: Symbol) -> bool:
         """Whether an ASSUME says which set the constant is an element or a subset of."""
         return any(

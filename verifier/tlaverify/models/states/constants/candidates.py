@@ -65,7 +65,11 @@ class Candidates:
         among = self._assumed.among(symbol, chosen)
         if among:
             return self._rotated(symbol, among)
-        return itertools.chain(self._assumed.subsets(symbol, chosen), self._by_use(symbol, chosen))
+        return itertools.chain(
+            self._assumed.subsets(symbol, chosen),
+            self._by_use(symbol, chosen),
+            self._assumed.proper_subsets(symbol, chosen),
+        )
 
     def _rotated(self, symbol: Symbol, values: Sequence[Value]) -> list[Value]:
         """The values, rotated so that the constant's size determines the first one."""
