@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from tlaverify import api
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.written.target import ProofTarget
+from tlaverify.induction.table.written.target import ProofTarget
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import read_source
 

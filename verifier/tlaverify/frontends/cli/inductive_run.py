@@ -19,7 +19,7 @@ from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.solver_options import options_of
 from tlaverify.induction.table.table import Cell, LiveCells
-from tlaverify.induction.written.target import ProofTarget
+from tlaverify.induction.table.written.target import ProofTarget
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import (
     MAX_DETAILS,

@@ -80,7 +80,7 @@ def induction_table(
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         from tlaverify import api
-        from tlaverify.induction.written.target import ProofTarget
+        from tlaverify.induction.table.written.target import ProofTarget
         from tlaverify.report.inductive.page import table_page
         from tlaverify.report.inductive.text import next_step_lines, table_text, written_lines
         from tlaverify.report.inductive.words import summary

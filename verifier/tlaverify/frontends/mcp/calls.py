@@ -170,7 +170,7 @@ def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> D
     from tlaverify.api.documents.inductive import inductive_document
     from tlaverify.api.documents.models import configured_checks
     from tlaverify.check.session.module_files import check_module_name
-    from tlaverify.induction.written.target import ProofTarget
+    from tlaverify.induction.table.written.target import ProofTarget
 
     if file := given.get("proof_file"):
         if given["fixed_constants"]:

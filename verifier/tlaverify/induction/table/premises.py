@@ -29,7 +29,7 @@ from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.pointwise import list_pointwise_plans
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.thresholds import ThresholdTheorems
-from tlaverify.induction.written.theorems import UserTheorems
+from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored

@@ -23,7 +23,7 @@ from tlaverify.induction.question.subject import (
 from tlaverify.induction.table.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.start import with_own_init
-from tlaverify.induction.written.proof_file import ProofFile, is_proof_file, read_proof_file
+from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
 from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts

@@ -51,9 +51,9 @@ from tlaverify.induction.table.table import (
     ModelOutcome,
 )
 from tlaverify.induction.table.view import CellView, select_cells
-from tlaverify.induction.written.proof_file import ProofFile
-from tlaverify.induction.written.table_proof import TableProof
-from tlaverify.induction.written.theorems import UserTheorems
+from tlaverify.induction.table.written.proof_file import ProofFile
+from tlaverify.induction.table.written.table_proof import TableProof
+from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction

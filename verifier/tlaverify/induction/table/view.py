@@ -14,7 +14,7 @@ from tlaverify.induction.table.columns import Column, list_columns
 from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.rounds import Round, list_proved_plans
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
-from tlaverify.induction.written.table_proof import TableProof
+from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Symbol, is_builtin

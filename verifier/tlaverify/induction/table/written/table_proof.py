@@ -19,7 +19,7 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words, write_fact
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.written.proof_file import Piece, ProofFile
+from tlaverify.induction.table.written.proof_file import Piece, ProofFile
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 

@@ -13,7 +13,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.table.earlier_proof import find_lost_claim, keeps_properties
 from tlaverify.induction.table.table import InductionTable
-from tlaverify.induction.written.proof_file import is_proof_file
+from tlaverify.induction.table.written.proof_file import is_proof_file
 from tlaverify.models.systems.read import claims
 
 
