@@ -130,3 +130,11 @@ def test_thresholds_and_counts_are_proved_for_every_size(ask: Ask, question: str
     assert "every size" in ask(question)["summary"]
     edit(question.split(maxsplit=1)[0], old, new)
     assert ask(f"{question} -x")["exit"] == 10
+
+
+@pytest.mark.slow
+def test_a_failed_search_hands_over_its_easy_lemmas(ask: Ask, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["infer", "ViewChange.tla", "--budget", "0.15", "--max-states", "3000", "--jobs", "1"]) == 11
+    command = capsys.readouterr().out.partition("verify inductive ")[2].splitlines()[0]
+    assert "lastNormal[r] <= view[r]" in command and 'status[r] = "normal" =>' in command
+    assert all(name.startswith("Agreement") for name in ask(command)["false"])

@@ -102,10 +102,18 @@ class _TypeSources:
         if annotated and _has_infinite_subsets(annotated) and variable not in list_generated(self._subject):
             yield self.infer(variable)
         yield _state_type(variable, annotated)
+        yield from self._narrow_numbers(variable)
         yield self.infer(variable)
         if (inferred := self._inferred.get(variable)) is not None:
             for to_int in (False, True):
                 yield _state_type(variable, self._generalise(inferred, to_int))
+
+    def _narrow_numbers(self, variable: Symbol) -> Iterator[Term | None]:
+        """A set of numbers often holds the parameters of actions, such as ballots, and indexes functions."""
+        if self._inferred.get(variable) in (builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")):
+            for domain in (bound.domain for action in self._system.actions for bound in action.parameters):
+                if domain and not domain.free and not variables_in(domain, self._system.own):
+                    yield _state_type(variable, builtin("SUBSET", domain))
 
     def infer(self, variable: Symbol) -> Term | None:
         return _state_type(variable, self._inferred.get(variable))

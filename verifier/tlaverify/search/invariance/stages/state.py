@@ -53,6 +53,7 @@ class SharedState:
     larger      the walks with larger constants, once a goal has needed them.
     unusual     short walks with very small and with large constants.
     at_numerals  the walks with constants from the numerals of the module.
+    easy_lemmas  the conjectures that seem inductive by themselves, once a goal has stayed open.
     """
 
     proved: GraphView
@@ -63,6 +64,7 @@ class SharedState:
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
     quick_mine: Mine | None = None
+    easy_lemmas: list[Term] | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
     unusual: list[Walks] | None = None

@@ -15,6 +15,7 @@ from tlaverify.models.traces.trace import breaking_step
 from tlaverify.search.invariance.apart import tell_apart
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import Inconclusive
+from tlaverify.search.invariance.stages.easy_lemmas import find_easy_lemmas
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_SUSPECTS: Final = 4
@@ -30,8 +31,12 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
         step = found.open
         if step is None or not step.way.actions:
             step = _splice_open_step(run, [*known, *(lemma.formula for lemma in found.lemmas)]) or step
+        mine = run.shared.mine or run.find_quick_mine()
+        if run.shared.easy_lemmas is None:
+            run.shared.easy_lemmas = find_easy_lemmas(run, mine) if mine else []
         return replace(
             found,
+            easy=tuple(model.whole.name_formula(formula, "Lemma") for formula in run.shared.easy_lemmas),
             open=step,
             proved=tuple(filter(None, map(model.find, known))),
             obstacle="" if step else _describe_failed_cell(run),
