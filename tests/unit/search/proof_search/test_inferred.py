@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_strategies import found, is_proved_by_command
+from test_strategies import found
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -28,7 +28,6 @@ VARIABLE c
 Init == c = "red"
 Next == (c = "red" /\ c' = "green") \/ (c = "green" /\ c' = "amber") \/ (c = "amber" /\ c' = "red")
 Spec == Init /\ [][Next]_c /\ WF_c(Next)
-THEOREM Green == Spec => (c = "red" ~> c = "green")
 THEOREM Amber == Spec => (c = "red" ~> c = "amber")
 THEOREM Blue == Spec => (c = "red" ~> c = "blue")
 ====
@@ -65,7 +64,7 @@ THEOREM Alone == Spec => [](\A p, q \in Proc : pc[p] = "write" /\ pc[q] = "write
     [
         (COUNTER, "Fine", True),
         (COUNTER, "Wrong", False),
-        (LAMP, "Green", True),
+        (LAMP, "Amber", True),
         (LAMP, "Blue", False),
         (STAY, "Ended", True),
         (STAY, "Again", False),
@@ -81,11 +80,6 @@ def test_what_infer_knows_is_used(
     path.write_text(text, encoding="utf-8")
     proof, proved = found(path, name, answers)
     assert proved is true, proof
-
-
-def test_a_property_that_takes_two_steps_needs_no_stated_types(tmp_path: Path) -> None:
-    (path := tmp_path / "Lamp.tla").write_text(LAMP, encoding="utf-8")
-    assert is_proved_by_command(path, "Amber")
 
 
 def test_a_proof_without_an_open_theorem_is_preferred(loaded: str, tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from sampling import sample
-from test_strategies import found, is_proved_by_command
+from test_strategies import found
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
@@ -31,6 +31,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
             ("Ballots", "Safe", "GeneralNatInduction"),
             ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
             ("Ballots", "Paid", r"<1>1. \A k \in Nat : 2 * k <= Fee(k)"),
+            ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
             ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
             ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
             ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> (heat > 2)"),
@@ -79,11 +80,6 @@ def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, 
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
     proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert not proved, proof
-
-
-@pytest.mark.parametrize(("name", "true"), [("RefinesFairly", True), ("Unfair", False)])
-def test_the_fairness_of_an_abstract_action(name: str, true: bool, tmp_path: Path) -> None:
-    assert is_proved_by_command(alone("Locking", name, tmp_path), name) == true
 
 
 def test_a_step_lemma_may_spell_the_subscript_differently(tmp_path: Path, answers: SqliteCache) -> None:

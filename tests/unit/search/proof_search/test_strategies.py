@@ -7,8 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify import api
-from tlaverify.api.proving import BUDGET_S
 from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.check.proofs.elaborate import obligations_of_draft
 from tlaverify.language.semantics.load import load_module
@@ -135,13 +133,6 @@ def found(path: Path, name: str, answers: SqliteCache) -> tuple[str, bool]:
         proved = all(r.proved for r in run_or_raise(made, options, answers, pool))
     assert proved == (not attempt.open(theorem.id))
     return "\n".join(lines(attempt.draft)), proved
-
-
-def is_proved_by_command(path: Path, name: str) -> bool:
-    """Whether ``verify prove`` finds a proof.  After the strategies, it runs the search for properties."""
-    job = api.Job(options=Options(jobs=1, budget=BUDGET / BUDGET_S))
-    (proof,) = api.prove(path, name, job=job).proofs
-    return proof.confirmed
 
 
 def test_an_invariant_that_is_not_inductive_is_proved_with_one_that_is(
@@ -272,10 +263,10 @@ THEOREM EveryThough == Moving /\ (\E p \in Pad : WF_at(Move(p))) => \A p \in Pad
         ("EveryThough", False),
     ],
 )
-def test_fair_steps_lead_on_in_stages(tmp_path: Path, name: str, true: bool) -> None:
+def test_fair_steps_lead_on_in_stages(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Rocket.tla"
     path.write_text(ROCKET, encoding="utf-8")
-    assert is_proved_by_command(path, name) == true
+    assert found(path, name, answers)[1] == true
 
 
 LOCK = r"""---- MODULE Lock ----
@@ -297,10 +288,14 @@ THEOREM FreesThough == Runs /\ (\A p \in Proc : WF_vars(Enter(p))) => []<>free
 
 
 @pytest.mark.parametrize(("name", "true"), [("Frees", True), ("FreesThough", False)])
-def test_it_is_always_some_process_that_leads_on(tmp_path: Path, name: str, true: bool) -> None:
+def test_it_is_always_some_process_that_leads_on(
+    tmp_path: Path, name: str, true: bool, answers: SqliteCache
+) -> None:
     path = tmp_path / "Lock.tla"
     path.write_text(LOCK, encoding="utf-8")
-    assert is_proved_by_command(path, name) == true
+    text, proved = found(path, name, answers)
+    assert proved == true
+    assert not true or "\\E p \\in Proc : in[p]" in text
 
 
 @pytest.mark.parametrize(

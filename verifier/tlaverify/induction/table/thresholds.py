@@ -79,7 +79,7 @@ class ThresholdTheorems:
 
     @cached_property
     def _theorems(self) -> tuple[list[str], list[str]]:
-        comparing, intersecting = [], []
+        comparing, intersecting = list[str](), list[str]()
         measured = [
             term
             for term in dict.fromkeys(self._list_counted(self._system.assumed))

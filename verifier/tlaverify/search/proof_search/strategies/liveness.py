@@ -92,9 +92,7 @@ def prove_liveness(problem: Subgoal) -> Iterator[StepsProof]:
         return
     every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
-        yield add_qed(
-            problem.write_step("", _skolemise_conclusion(problem, claim, every), keyword="SUFFICES")
-        )
+        yield add_qed(problem.write_step("", skolemise_conclusion(problem, claim, every), keyword="SUFFICES"))
         return
     goal = leads_to(problem)
     if goal is not None:
@@ -168,7 +166,7 @@ def _prove_by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
                 yield add_qed(*number_steps([*first, *([stays] if not_yet else []), taken, enabled]))
 
 
-def _skolemise_conclusion(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
+def skolemise_conclusion(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
     new, body = open_bind(
         every, lambda s: Symbol(problem.pick_name(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
@@ -215,11 +213,11 @@ def list_fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCon
             if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
                 continue
             instance = unfold_head(instantiate(given, (value,)), definitions)
-            for part in _list_fair_parts(instance, problem):
+            for part in list_fair_parts(instance, problem):
                 yield FairnessCondition(part, problem.write_step("", builtin("=>", given, part)))
 
 
-def _list_fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
+def list_fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
     """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
     shown = (unfold_head(t, problem.obligation.definitions) for t in conjuncts(term))
     return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]
