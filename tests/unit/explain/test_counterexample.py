@@ -352,7 +352,7 @@ THEOREM Large == ASSUME NEW k \in 1..2 PROVE Sum(55 * k) = 1540 BY DEF Sum
 THEOREM Wide == ASSUME NEW k \in {2, 200} PROVE Fib(k) = 1 BY DEF Fib
 RECURSIVE Fac(_)
 Fac(n) == IF n = 0 THEN 1 ELSE n * Fac(n - 1)
-THEOREM Product == ASSUME NEW k \in {2, 100, 200} PROVE Fac(k) = 0 BY DEF Fac
+THEOREM Product == ASSUME NEW k \in {2, 110, 200} PROVE Fac(k) = 0 BY DEF Fac
 THEOREM Gauss == ASSUME NEW k \in Nat PROVE 2 * Sum(k) = k * (k + 1) BY DEF Sum
 THEOREM Deep == ASSUME NEW k \in Nat PROVE (IF k = 0 THEN 1 ELSE Sum(k + 110)) > 0 BY DEF Sum
 ====

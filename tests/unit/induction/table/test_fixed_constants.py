@@ -209,3 +209,39 @@ def test_an_initialiser_may_allow_many_constants(ask: Ask, top: int, code: int) 
     constants = rf"CONSTANTS N, F CInit == N \in Nat /\ N <= {top} /\ F \in [1..9 -> 0..N]"
     question = write(rf"{constants} Init == x = 0 Next == x' = F[7] Inv == x \in 0..999")
     assert ask(f"{question} --cinit CInit --fixed-constants")["exit"] == code
+
+
+def test_a_replaced_start_is_checked(ask: Ask) -> None:
+    write(
+        r"Init == x = 0 Next == x' = x Inv == x \in 0..1 Start == Inv Bad == x = 7",
+        "Start <- Bad INVARIANT Inv",
+    )
+    edit("M.cfg", "INIT Init", "INIT Start")
+    assert ask("M.tla --fixed-constants")["exit"] == ask("M.tla")["exit"] == 10
+
+
+def test_a_module_of_lemmas_inherits_the_specification(ask: Ask) -> None:
+    write(r"Spec == x = 0 /\ [][x' = x]_x Faulty == x = 0 /\ [][x' = 7]_x Inv == x \in 0..1")
+    Path("M.cfg").write_text("SPECIFICATION Faulty", encoding="utf-8")
+    Path("L.tla").write_text("---- MODULE L ----\nEXTENDS M\n====\n", encoding="utf-8")
+    assert ask("L.tla -p Inv --fixed-constants")["exit"] == 10
+
+
+@pytest.mark.parametrize(("size", "code"), [(1, 11), (2, 0)])
+def test_the_users_bound_must_leave_a_state(ask: Ask, size: int, code: int) -> None:
+    text = r"Init == x = {1, 2} Next == x' = x Inv == x \subseteq Nat /\ Cardinality(x) >= 2"
+    question = write(rf"{text} Start == x = Gen({size}) /\ Inv")
+    edit("M.tla", "FiniteSets", "FiniteSets, Apalache")
+    assert ask(f"{question} --init Start --fixed-constants")["exit"] == code
+
+
+def test_the_gate_notices_a_narrower_initialiser(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(r"CONSTANT N CInit == N \in 1..100 Init == x = 0 Next == x' = N Inv == x \in Nat")
+    Path("tlaverify.toml").write_text(
+        '[[inductive]]\nmodule="M.tla"\ninvariants=["Inv"]\nfixed-constants=true\ncinit="CInit"\n',
+        encoding="utf-8",
+    )
+    assert run(["ledger", "update", "--jobs", "1"]) == 0
+    edit("M.tla", "1..100", "1..20")
+    assert run(["ledger", "check", "--jobs", "1"]) == 13

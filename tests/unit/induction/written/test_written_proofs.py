@@ -259,3 +259,11 @@ def test_no_line_of_the_user_is_lost(verify: Verify, rounds) -> None:
             assert not mine - Counter(PROOF.read_text("utf-8").split("\n"))
         else:
             assert PROOF.read_bytes() == before
+
+
+def test_a_conjunct_in_the_specification_is_no_lemma(verify: Verify) -> None:
+    edit("Bridge.tla", "====", f"{TYPES}\n{RED}\nInv == OneCar /\\ Types /\\ Red\n====")
+    verify(0, "inductive", "Bridge.tla", "-p", "Inv", "--write")
+    verify(0, "ledger", "update")
+    let_cars_wait()
+    assert "the property Inv is now false" in verify(10, "ledger", "check")

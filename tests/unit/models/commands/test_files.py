@@ -73,7 +73,7 @@ def test_a_copy_of_the_library_beside_an_include_folder(folder: Folder, meaning:
     folder.module("lib/Lem", "EXTENDS TLAPS\nTHEOREM L == SMT BY DEF SMT")
     folder.module("app/TLAPS", f"\\* EXTENDS nothing\nSMT == {meaning}")
     folder.module("app/MC", f"EXTENDS Lem\n{STILL.format(0)}", PLAIN)
-    assert folder.verify("check app/MC.cfg -I lib") == code
+    assert folder.verify("check app/MC.cfg -I lib") == 0, "the model cites no theorem"
     folder.module("app/User", "EXTENDS Lem\nTHEOREM SMT BY L")
     assert folder.verify("check app/User.tla lib/Lem.tla -I lib --only proofs") == code
 
@@ -171,4 +171,4 @@ def test_a_selector_tells_a_faithful_copy_from_the_library(folder: Folder) -> No
     Path("app/Functions.tla").write_text(re.sub(r"(?m)^ExistsInjection.*", reworded, text), encoding="utf-8")
     assert folder.verify("check app/U.tla lib/Z.tla -I lib") == 4
     assert "Functions.tla" in folder.output and "error[module-name]" in folder.output
-    assert "2 theorems" not in folder.output
+    assert "1 of 2 theorems" in folder.output

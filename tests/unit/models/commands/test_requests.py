@@ -104,7 +104,8 @@ SET = "process (P \\in 1..2)"
         ("", "macro m() {x := n} macro k(n) {m()} {a: k(2)}", 10, "the translation replaces n"),
         ("", "macro m(n) {with (n \\in 1..2) x := n} {a: m(1)}", 4, "is a parameter"),
         ("", "macro m(v) {with (n = 0) x := v} {a: with (n = 2) m(n)}", 4, "`n`"),
-        ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(n)}", 0, "`n` hides"),
+        ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(n)}", 4, "would capture"),
+        ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(0 + n)}", 4, "would capture"),
     ],
 )
 def test_pluscal(folder, options: str, algorithm: str, code: int, words: str) -> None:

@@ -122,14 +122,16 @@ def _record_table(record: InductiveRecord, table: InductionTable) -> InductiveLi
     formulas = [check.formula for check in sorted(subject.checks, key=lambda c: c.name) if check.formula]
     claim = builtin("=>", system.formula, builtin("[]", conjunction(formulas)))
     digest, names = statement_digest(claim, system.definitions.get), tuple(sorted(record.invariants))
+    pairs = zip(table.assumptions, table.assumed_digests, strict=True)
+    assumed = sorted({f"ASSUME {text} ({meaning})" for (_, text), meaning in pairs})
     if not table.only_model:
-        pairs = zip(table.assumptions, table.assumed_digests, strict=True)
-        assumed = sorted({f"ASSUME {text} ({meaning})" for (_, text), meaning in pairs})
         return InductiveLine(record.title, digest, "proved", names, limits=tuple(assumed))
     constants = sorted(
         ", ".join(sorted(f"{symbol.name} = {to_text(value)}" for symbol, value in instance.constants.items()))
         for instance in table.constants.instances
     )
+    if table.constants.unknowns:  # only the assumptions say which values they have
+        constants = [f"{table.constants.describe()}: {'; '.join(assumed)}"]
     settings = () if subject.model is None else list_settings(subject.model)
     replaced = (f"{s.setting} {s.value}" for s in settings if s.setting.endswith(("<-", "(...)")))
     return InductiveLine(

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
 CODES: Final = (CONTRADICTORY, UNDECIDED, "idle-action")
 """The codes of the diagnostics that a run adds to the verdicts."""
 _CACHE_KIND: Final = "grounds"
+_MAX_STEPS: Final = 1_000
 
 
 def with_consistency(
@@ -85,6 +86,10 @@ def with_consistency(
             ]
             memory.remember(_CACHE_KIND, module.path, stored)
         consistency |= computed
+        for name, context in contexts.items():
+            undecided = consistency[context.id].undecided
+            if undecided and _proves_falsehood(module, name, results) and not dependencies()[name].open:
+                consistency[context.id] = Consistency(undecided)
         problems = {
             **module.notes,
             **{name: _diagnostic(c, consistency[c.id]) for name, c in contexts.items()},
@@ -101,6 +106,23 @@ def with_consistency(
             replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd, notes=notes)
         )
     return out
+
+
+def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Result]) -> bool:
+    """Whether the theorem is proved, and false by itself like ``1 = 2``."""
+    from tlaverify.kernel.rewrite import subterms
+    from tlaverify.kernel.term import Bind, Binder, Term
+    from tlaverify.models.evaluate.evaluate import Interpretation, truth
+
+    statement = _theorems(module)[name][1].statement
+    if not isinstance(statement, Term):
+        return False
+    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in subterms(statement)):
+        return False  # an ASSUME may say what is chosen
+    if truth(statement, Interpretation({}, steps=_MAX_STEPS)) is not False:
+        return False
+    proved = {result.id for result in results if result.proved}
+    return any(t.outline.id == name and not t.left_out and proved.issuperset(t.ids) for t in module.known)
 
 
 def _satisfied(

@@ -225,10 +225,18 @@ class _Encoding:
         }
         return SymbolicStep(self.grounder.combine.all_of((assumed, guard)), state)
 
+    def _require_generated_state(self, before: SymbolicStep) -> None:
+        """Keep a cell from passing only because the user's bounds leave no state."""
+        if any(cut.startswith(GENERATED) for cut in self.grounder.cuts):
+            solver = CircuitSolver(self.grounder.circuit, self._system.budget)
+            if not solver.is_satisfiable([-before.guard.fails, *self._premises.values()]):
+                self.grounder.cut("no state of the invariant was found within them")
+
     def _take_step(self, column: ColumnTask) -> tuple[SymbolicStep, ModelSearch, bool]:
         """The step, a solver that asserts it, and whether it may be enabled."""
         if self._before is None:
             self._before = self._assume_invariant()
+            self._require_generated_state(self._before)
         if self._column is None or self._column[0] != column.number:
             self._grounding = column.formula
             before = None if self._is_initial else self._before.state

@@ -179,9 +179,9 @@ def _inherit_model(
             if model.module.name not in own.main.all_extends:
                 folders = [Path(model.module.path).parent, *roots]
                 own = extend_module(workspace, question.file, folders, (), [model.module.name])
-            # The user has named the properties, and those are about the module's Spec if there is one.
-            unused = ("properties", *(("specification", "init", "next") if own_spec(own.main) else ()))
-            sections = {key: names for key, names in model.configuration.others.items() if key not in unused}
+            sections = {
+                key: names for key, names in model.configuration.others.items() if key != "properties"
+            }
             sections["invariants"] = tuple(filter(own.main.scope.lookup, sections.get("invariants", ())))
             return replace(
                 model, program=own, configuration=replace(model.configuration, others=sections, listed=())
@@ -289,7 +289,9 @@ def _choose_system(
     if model is None:
         return default_system(module)
     configured, own = model.system(), own_spec(module)
-    beside = Path(model.place.path).stem == module.name and model.configuration.named("specification")
+    beside = Path(model.place.path).stem in (module.name, *module.all_extends) and model.configuration.named(
+        "specification"
+    )
     if own is None or not question.properties or question.configuration is not None or beside:
         return configured
     return configured if _have_same_behaviours(own, configured) else own

@@ -26,6 +26,7 @@ from tlaverify.induction.table.start import with_own_init
 from tlaverify.induction.table.written.proof_file import ProofFile, is_proof_file, read_proof_file
 from tlaverify.kernel.binders import eta
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
@@ -140,27 +141,31 @@ def _require_predicates(question: Question, system: TransitionSystem, lemmas: Se
 def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]]) -> dict[str, Term]:
     """The parts of the candidate that are no lemmas; empty if it has no lemmas.
 
-    A named invariant is a property, unless it only strengthens some invariants of the TLC model.
+    A named invariant is a property.  But if a module of lemmas strengthens an invariant of the TLC model,
+    only the conjuncts from other modules are.
     """
     model, system = context.subject.model, context.subject.system
     checked = () if model is None else model.configuration.named("invariants")
+    homes = {symbol.scope for symbol in symbols_in(system.next, system.own)}
 
-    def find_checked(formula: Term) -> Iterator[tuple[str, Term]]:
+    def find_imported(formula: Term, home: str) -> Iterator[tuple[str, Term]]:
         for part in conjuncts(formula):
             if isinstance(part, Apply) and not part.args and part.op in system.own:
-                if part.op.name in checked:
+                if part.op.name in checked or part.op.scope != home or home in homes:
                     yield part.op.name, part
                 elif not system.own[part.op].recursive and is_builtin(
                     body := system.own[part.op].body, "/\\"
                 ):
-                    yield from find_checked(body)
+                    yield from find_imported(body, home)
 
     found: dict[str, Term] = {}
     for name, formula in given[: len(given) - len(context.question.lemmas)]:
-        inner = dict(find_checked(formula))
+        inner = dict(find_imported(formula, formula.op.scope)) if isinstance(formula, Apply) else {}
         # A model that checks only the types does not say which of the other conjuncts matter.
-        has_property = any(not list_typed(system, part) for part in inner.values())
-        found |= inner if has_property else {re.sub(r"\W", "_", name): formula}
+        has_property = any(own in checked and not list_typed(system, part) for own, part in inner.items())
+        found |= {
+            re.sub(r"\W", "_", n): part for n, part in (inner if has_property else {name: formula}).items()
+        }
     return {} if {*found.values()} == {formula for _, formula in given} else found
 
 

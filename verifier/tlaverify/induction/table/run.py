@@ -333,6 +333,7 @@ class _Run:
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
             assumed_digests=tuple(statement_digest(f, self._system.definitions.get) for _, f in assumptions),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
+            properties=tuple(list_properties(self._context, self._given)),
             added_types=self._candidate.added,
             constants=self._fixed.decider.constants,
             only_model=options.fixed_constants,
@@ -401,8 +402,24 @@ class _Run:
         return {key: self._view.lemmas[key] for key in self._graph.list_open_cells()}
 
     def _write_file(self) -> str:
-        file = os.path.relpath(self._context.question.file, self._trials.path.parent)
-        return self._module.write_file(self._list_omitted(), ("verify", "inductive", file, "--write"))
+        question, folder = self._context.question, self._trials.path.parent
+        given = (
+            *(("--invariant", name) for name in question.properties),
+            *(("--lemma", text) for text in question.lemmas),
+            *(("--assume", text) for text in question.assumed),
+            ("--spec", question.specification),
+            ("--config", question.configuration and os.path.relpath(question.configuration, folder)),
+        )
+        flags = [*(str(word) for pair in given if pair[1] for word in pair), *question.overrides.flags()]
+        command = (
+            "verify",
+            "inductive",
+            os.path.relpath(question.file, folder),
+            *flags,
+            "--write",
+            self._trials.path.name,
+        )
+        return self._module.write_file(self._list_omitted(), command)
 
     def _list_unproved_theorems(self) -> Iterator[Diagnostic]:
         for name, state in self.cells.theorems.unproved.items():

@@ -42,7 +42,8 @@ def with_own_init(subject: Subject, invariants: Sequence[Term], is_named: bool) 
     if is_named and not candidate <= initial:  # a second specification may well begin with TypeOK
         return subject
     # The configured states need no check only if they satisfy the invariants by their very text.
-    init = own if candidate <= initial else builtin("\\/", own, system.init)
+    is_replaced = subject.model and subject.model.possibly_replaced_in([system.init, *invariants])
+    init = own if candidate <= initial and not is_replaced else builtin("\\/", own, system.init)
     formula = replace(system, init=init).formula
     wider = replace(system, name=show(formula), init=init, fairness=(), specification=formula)
     message = (

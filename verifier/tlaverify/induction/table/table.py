@@ -154,6 +154,7 @@ class InductionTable:
     assumed_digests  the digest of the meaning of each of these formulas.
     untyped      the variables that have no type.
     added_types  the name of the row with the types that the candidate lacks; empty if there is none.
+    properties   the parts of the candidate that are no lemmas; empty if it has no lemmas.
     constants    the values for which the cells were decided.
     only_model   whether the question is only about these constants.
     is_answered  whether no cell is open or false, and the certificate holds for those that are proved.
@@ -182,6 +183,7 @@ class InductionTable:
     assumed_digests: tuple[str, ...] = ()
     untyped: tuple[str, ...] = ()
     added_types: str = ""
+    properties: tuple[str, ...] = ()
     constants: FixedConstants = field(default_factory=FixedConstants)
     only_model: bool = False
     is_answered: bool = False

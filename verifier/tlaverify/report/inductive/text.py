@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from tlaverify.explain.layout import enumerated
 from tlaverify.induction.table.table import (
     NOT_REACHED,
     NOT_TRIED,
@@ -82,6 +83,9 @@ def table_text(
 
 def written_lines(table: InductionTable, file: Path, width: int) -> Iterator[str]:
     yield f"written to {file}"
+    if table.properties and not set(table.invariants) <= set(table.properties):
+        note = f"note: the gate guards {enumerated(table.properties)}; the other conjuncts are lemmas"
+        yield from textwrap.wrap(f"{note}, unless --invariant names them, too", width, subsequent_indent="  ")
     if lemmas := [cell.lemma for cell in table.cells if cell.lemma]:
         listed = ", ".join(lemmas[:_MAX_LEMMAS]) + (", ..." if lemmas[_MAX_LEMMAS:] else "")
         yield from textwrap.wrap(

@@ -135,6 +135,10 @@ class TableProof:
             else:
                 late.add(unit.name)
                 self._late.append(unit)
+                if piece.is_theorem:
+                    self._warn(
+                        f"only verify check checks {piece.name or 'a theorem'}, as it cites the result"
+                    )
             self._builder.scope.taken.add(unit.name)
         if pieces:
             self._outline.extends = deduplicate((*self._outline.extends, *self._file.extends))

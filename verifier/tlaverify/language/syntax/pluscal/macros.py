@@ -117,9 +117,20 @@ def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expressio
         for start, (word, name) in enumerate(pairwise(value.words)):
             if word not in ("\\A", "\\E", "CHOOSE") or name in given:
                 continue
-            if any(given[later].words[:1] == [name] for later in value.words[start:] if later in given):
+            if any(_is_free(name, given[later]) for later in value.words[start:] if later in given):
                 message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
                 raise NotPlusCal(message, call.origin, "rename one of them")
+
+
+def _is_free(name: str, argument: Expression) -> bool:
+    """Whether the argument uses the name, other than as a field or as a variable that it binds itself."""
+    words = ["", *argument.words, ""]
+    uses = [(words[i - 1], words[i + 1]) for i, word in enumerate(words) if word == name]
+    is_bound = any(
+        before in ("\\A", "\\E", "CHOOSE") or (before in ("{", "[", ":") and after == "\\in")
+        for before, after in uses
+    )
+    return not is_bound and any(before != "." and after != "|->" for before, after in uses)
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:
