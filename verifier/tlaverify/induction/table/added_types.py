@@ -110,7 +110,7 @@ class _TypeSources:
 
     def _narrow_numbers(self, variable: Symbol) -> Iterator[Term | None]:
         """A set of numbers often holds the parameters of actions, such as ballots, and indexes functions."""
-        if self._inferred.get(variable) in (builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")):
+        if self._inferred.get(variable) in [builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")]:
             for domain in (bound.domain for action in self._system.actions for bound in action.parameters):
                 if domain and not domain.free and not variables_in(domain, self._system.own):
                     yield _state_type(variable, builtin("SUBSET", domain))
