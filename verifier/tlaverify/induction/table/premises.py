@@ -37,7 +37,7 @@ from tlaverify.models.states.problems import NotExplored
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
 _FEW_PREMISES: Final = 5
-"""A cell that needs more conjuncts takes seconds if its numbers are not cut."""
+"""A cell that needs more conjuncts is slow to decide, and seldom has a proof without a lemma."""
 _WASTE_PER_ROW: Final = 2.0
 _MAX_WASTE: Final = 8.0
 """The nominal seconds for failures in one of the ladder's costly rows, and in all of them."""
@@ -158,11 +158,12 @@ class PremiseSearch:
             return
         yield [key for key in keys if key not in true]
         budget = self.prover.trials.prover.options.budget
-        limit = min(self._wasted + budget * _WASTE_PER_ROW, budget * _MAX_WASTE)
+        limit = self._wasted + budget * _WASTE_PER_ROW
         for key in true:
-            if self._wasted >= limit:
-                return
             began, plan = get_seconds_spent(), self._graph.plans[key]
+            is_deep = len(plan.premises) > _FEW_PREMISES
+            if self._wasted >= limit or (is_deep and self._wasted >= budget * _MAX_WASTE):
+                return
             yield [key]
             if key in self.list_open() and self._graph.plans[key].premises == plan.premises:
                 self._wasted += get_seconds_spent() - began
