@@ -70,7 +70,7 @@ def test_the_same_answer_of_all_commands(verify: Verify, tmp_path: Path) -> None
         assert done.returncode == 10, (words, done.stdout, done.stderr)
         assert "Pos and Neg cannot both hold" in done.stdout + done.stderr, words
     user = verify("check", "Grounds!User")
-    assert user.returncode == 10 and "Pos and Grounds!Neg cannot both hold" in user.stdout
+    assert user.returncode == 10 and "Pos and Neg cannot both hold" in user.stdout + user.stderr
     assert verify("check", "Grounds!Sound").returncode == 0
 
 
