@@ -91,12 +91,13 @@ def test_an_unproved_lemma_proves_no_cell(ask: Ask, old: str, new: str) -> None:
 
 @pytest.mark.slow
 def test_view_changes_from_the_first_counterexample_to_the_gate(ask: Ask) -> None:
+    assert run(["check", "Missed.tla", "--jobs", "1"]) == 10
+    Path("Missed.cfg").unlink()  # or it would be the model of Lemmas
     first = ask("ViewChange.tla")
     assert len(first["false"]) == 6 and ask("Lemmas.tla -p Round1")["false"] == first["false"]
     second = ask("Lemmas.tla -p Round2")
     assert second["false"] == {*first["false"], "OneEntry/Request"}
     assert "new counterexamples: OneEntry/Request;" in second["round"]
-    assert run(["check", "Missed.tla", "--jobs", "1"]) == 10
 
     last = ask("Lemmas.tla -p Round4 --write")
     assert last["exit"] == 11 and not last["false"] and last["cells"]["Safe/Elect"]["lemma"] == "Safe_Elect"

@@ -63,6 +63,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("hard-cells", PremiseSearch.decide_hard_cells),
     # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
     Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
+    # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
+    Sweep("counting-rows", PremiseSearch.derive_counting_rows, only_large=True),
     # A count that changes by one is easy once its set has no bound variable.
     Sweep("pointwise", PremiseSearch.prove_pointwise),
     # Guards that count votes need to know which sets are larger, and which intersect.

@@ -303,21 +303,33 @@ class PremiseSearch:
         return any(plan and plan.premises != self._all for plan in map(self._graph.find_proved_plan, cells))
 
     def prove_from_all_conjuncts(self) -> None:
-        # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
-        rows, definitions = self._graph.rows, self._graph.system.definitions
-        counting = {name for name, row in rows.items() if eliminate_counting(row.formula, definitions)}
+        counting = self._list_counting_rows()
         for batch in self._ration():
             self._try_plans(
                 Depth.PATIENT, {k: self._suggest_all(k) for k in batch if k.conjunct not in counting}
             )
+        self._derive_rows(self._all)
+        for batch in self._ration():
+            self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in batch})
+
+    def derive_counting_rows(self) -> None:
+        self._derive_rows(self._list_counting_rows())
+
+    def _list_counting_rows(self) -> set[str]:
+        rows, definitions = self._graph.rows, self._graph.system.definitions
+        return {name for name, row in rows.items() if eliminate_counting(row.formula, definitions)}
+
+    def _derive_rows(self, names: Container[str]) -> None:
         # Only finished rows imply others, so that no two rows rest on each other.
         unfinished = {key.conjunct for key in self._graph.list_open_cells()}
         if finished := tuple(name for name in self._all if name not in unfinished):
-            keys = (CellKey(key.conjunct, NEXT) for key in self.list_open() if key.column != INIT)
+            keys = (
+                CellKey(key.conjunct, NEXT)
+                for key in self.list_open()
+                if key.column != INIT and key.conjunct in names
+            )
             plan = CellPlan(primed=finished, implied=True, quorums=self._has_quorums)
             self._try_plans(Depth.BRIEF, dict.fromkeys(keys, plan))
-        for batch in self._ration():
-            self._try_plans(Depth.PATIENT, {key: self._suggest_all(key) for key in batch})
 
     def _refine_premises(self, scopes: Scopes) -> None:
         plans = self._graph.plans
