@@ -19,12 +19,15 @@ from tlaverify.encodings.finite.symbolic import (
     split,
 )
 from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Lambda, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
+_ABOUT_NEXT_STATE: Final = ("'", "UNCHANGED", "[]_", "<<>>_", "ENABLED", "\\cdot")
 _MAX_SPLIT: Final = 256
 """A recursion ends only on concrete arguments, so it is grounded for up to so many of their values."""
 _COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
@@ -40,7 +43,7 @@ def call_recursive(
     columns: dict[Symbol, Sequence[tuple[Lit, Symbolic]]] = {}
     room = float(_MAX_SPLIT)
     for param in (param for param in operator.params if not param.arity):
-        if operator.mask & PRIME or any(
+        if _may_prime_argument(grounder, operator) or any(
             isinstance(a, SymbolicThunk) and a.mask & PRIME for a in arguments.values()
         ):
             break  # the body may read an argument in the other state
@@ -63,6 +66,14 @@ def call_recursive(
         return combine.merge(cases)
     finally:
         grounder.depth -= is_speculative
+
+
+def _may_prime_argument(grounder: Grounder, operator: SymbolicClosure) -> bool:
+    """A circuit that only proposes counterexamples may overlook the primes on terms such as ``x'``."""
+    if not operator.mask & PRIME:
+        return False
+    terms = (part for whole in reached([operator.term], grounder.definitions) for part in subterms(whole))
+    return grounder.has_integers or any(is_builtin_of(t, _ABOUT_NEXT_STATE) and t.free for t in terms)
 
 
 def _is_concrete(cases: Sequence[tuple[Lit, Symbolic]]) -> bool:
