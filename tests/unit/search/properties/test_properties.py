@@ -16,7 +16,7 @@ from tlaverify.api.job import Job
 from tlaverify.api.proving import FoundProof
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.engine.turns import BudgetSpent
-from tlaverify.search.answers.ask import InvariantSearch
+from tlaverify.induction.question.context import QuestionContext
 from tlaverify.search.properties import certify
 from tlaverify.solvers.schedule.options import Options
 
@@ -96,7 +96,7 @@ def test_a_finite_set_is_assumed_and_listed_only_if_the_configuration_has_one(as
 
 
 @pytest.mark.parametrize(
-    ("module", "function"), [(certify, "check_module"), (InvariantSearch, "find_objection")]
+    ("module", "function"), [(certify, "check_module"), (QuestionContext, "find_objection")]
 )
 def test_a_complete_proof_survives_the_end_of_the_budget(
     ask: Ask, monkeypatch: pytest.MonkeyPatch, module: object, function: str

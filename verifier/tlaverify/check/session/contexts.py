@@ -110,16 +110,19 @@ def with_consistency(
 
 def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Result]) -> bool:
     """Whether the theorem is proved, and false by itself like ``1 = 2``."""
+    from tlaverify.kernel.mentions import reached
     from tlaverify.kernel.rewrite import subterms
     from tlaverify.kernel.term import Bind, Binder, Term
     from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
-    statement = _theorems(module)[name][1].statement
+    owner, theorem = _theorems(module)[name]
+    statement = theorem.statement
     if not isinstance(statement, Term):
         return False
-    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in subterms(statement)):
+    parts = (part for whole in reached([statement], owner.definitions) for part in subterms(whole))
+    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in parts):
         return False  # an ASSUME may say what is chosen
-    if truth(statement, Interpretation({}, steps=_MAX_STEPS)) is not False:
+    if truth(statement, Interpretation({}, definitions=owner.definitions, steps=_MAX_STEPS)) is not False:
         return False
     proved = {result.id for result in results if result.proved}
     return any(t.outline.id == name and not t.left_out and proved.issuperset(t.ids) for t in module.known)

@@ -31,6 +31,7 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Level, Term, is_builtin
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.readings import FREE_CHOICE, ONE_FIXED_VALUE
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.language.syntax.source import read_source
@@ -150,8 +151,10 @@ def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]])
 
     def find_imported(formula: Term, home: str) -> Iterator[tuple[str, Term]]:
         for part in conjuncts(formula):
-            if isinstance(part, Apply) and not part.args and part.op in system.own:
-                if part.op.name in checked or part.op.scope != home or home in homes:
+            if isinstance(part, Apply) and part.args and part.op in system.own and part.op.scope != home:
+                yield show(part, ONE_LINE), part
+            elif isinstance(part, Apply) and not part.args and part.op in system.own:
+                if part.op.name in checked or part.op.scope != home:
                     yield part.op.name, part
                 elif not system.own[part.op].recursive and is_builtin(
                     body := system.own[part.op].body, "/\\"
@@ -160,7 +163,11 @@ def list_properties(context: QuestionContext, given: Sequence[tuple[str, Term]])
 
     found: dict[str, Term] = {}
     for name, formula in given[: len(given) - len(context.question.lemmas)]:
-        inner = dict(find_imported(formula, formula.op.scope)) if isinstance(formula, Apply) else {}
+        inner = (
+            dict(find_imported(formula, formula.op.scope))
+            if isinstance(formula, Apply) and formula.op.scope not in homes
+            else {}
+        )
         # A model that checks only the types does not say which of the other conjuncts matter.
         has_property = any(own in checked and not list_typed(system, part) for own, part in inner.items())
         found |= {

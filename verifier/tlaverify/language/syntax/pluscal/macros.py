@@ -5,7 +5,7 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final
 
@@ -117,20 +117,31 @@ def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expressio
         for start, (word, name) in enumerate(pairwise(value.words)):
             if word not in ("\\A", "\\E", "CHOOSE") or name in given:
                 continue
-            if any(_is_free(name, given[later]) for later in value.words[start:] if later in given):
+            if any(
+                _is_free(name, given[later]) for later in _list_scope(value.words[start:]) if later in given
+            ):
                 message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
                 raise NotPlusCal(message, call.origin, "rename one of them")
 
 
 def _is_free(name: str, argument: Expression) -> bool:
-    """Whether the argument uses the name, other than as a field or as a variable that it binds itself."""
+    """Whether the argument's first use of the name, apart from fields, does not declare it."""
     words = ["", *argument.words, ""]
-    uses = [(words[i - 1], words[i + 1]) for i, word in enumerate(words) if word == name]
-    is_bound = any(
-        before in ("\\A", "\\E", "CHOOSE") or (before in ("{", "[", ":") and after == "\\in")
-        for before, after in uses
-    )
-    return not is_bound and any(before != "." and after != "|->" for before, after in uses)
+    for before, word, after in zip(words, words[1:], words[2:], strict=False):
+        if word == name and before != "." and after != "|->":
+            is_declared = before in ("{", "[", ",") and after in ("\\in", ":")
+            return not is_declared and before not in ("\\A", "\\E", "CHOOSE", "LET")
+    return False
+
+
+def _list_scope(words: Sequence[str]) -> Iterator[str]:
+    """The words up to the bracket that ends the quantifier with which they begin."""
+    depth = 0
+    for word in words:
+        depth += (word == "(") - (word == ")")
+        if depth < 0:
+            return
+        yield word
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:
