@@ -9,7 +9,7 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.loops import loop_triggers
 from tlaverify.encodings.smt import BOOL, Expr
-from tlaverify.encodings.triggers import choose_triggers
+from tlaverify.encodings.triggers import choose_triggers, nested_triggers
 
 
 def add_triggers(e: Expr, polarity: int = 1) -> Expr:
@@ -43,7 +43,10 @@ def add_triggers(e: Expr, polarity: int = 1) -> Expr:
 def _quantifier(e: Expr, polarity: int) -> Expr:
     if polarity == 1 and e.op is smt.FORALL:
         bound, guards, core = _flattened(e)
-        if patterns := loop_triggers(bound, [*guards], [*core]):
+        if not (patterns := loop_triggers(bound, [*guards], [*core])):
+            bound, guards, core = _flattened(e, take_last=True)
+            patterns = nested_triggers(e, bound, [*guards], [*core])
+        if patterns:
             merged = Expr(smt.OR, (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core), BOOL)
             return smt.quantified(smt.FORALL, add_triggers(merged, polarity), bound, patterns)
     body = add_triggers(e.args[0], polarity)
@@ -55,8 +58,11 @@ def _quantifier(e: Expr, polarity: int) -> Expr:
     return smt.quantified(e.op, body, e.bound, patterns)
 
 
-def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
-    """Split nested universal quantifiers into their variables, their guards, and the other disjuncts."""
+def _flattened(e: Expr, take_last: bool = False) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
+    """Split nested universal quantifiers into their variables, their guards, and the other disjuncts.
+
+    take_last  whether to go on into the last of several inner quantifiers.  The others stay disjuncts.
+    """
     bound: tuple[Expr, ...] = ()
     guards: list[Expr] = []
     core: list[Expr] = []
@@ -70,6 +76,7 @@ def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
             else:
                 rest.append(p)
         inner = [p for p in rest if p.op is smt.FORALL]
+        inner = inner[-1:] if take_last else inner
         others = [p for p in rest if p is not inner[0]] if len(inner) == 1 else rest
         taken = frozenset(bound).union(*(p.free for p in (*guards, *core, *others)))
         if len(inner) != 1 or not taken.isdisjoint(inner[0].bound):

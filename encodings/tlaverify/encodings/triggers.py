@@ -10,12 +10,13 @@ No choice can change the meaning of a formula: ``quantifiers`` only attaches wha
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import combinations
 from typing import Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.loops import named, parts_of
-from tlaverify.encodings.smt import ANY_MARK, INT, INT_MARK, Expr, U
+from tlaverify.encodings.smt import ANY_MARK, BOOL, INT, INT_MARK, Expr, U
 
 _MAX_TRIGGERS: Final = 6
 _CASTS: Final = ("i2u!", "isint!", "u2i!", INT_MARK, ANY_MARK)
@@ -49,6 +50,28 @@ def choose_triggers(e: Expr, polarity: int) -> tuple[Triggers, tuple[Expr, ...]]
     if others and any(v.sort == U for v in loose):
         return others, ()
     return (by_marks, *others), ()
+
+
+def nested_triggers(
+    outer: Expr, bound: tuple[Expr, ...], guards: Sequence[Expr], core: Sequence[Expr]
+) -> Triggers:
+    r"""Triggers for ``\A bound : guards => core``, the merged form of the nested quantifiers in ``outer``.
+
+    In ``\A x : A(x) => \A y \in F(x) : B``, x may have only its mark as trigger, and few terms have a mark.
+    The inner guard is a trigger for both variables.  Empty if merging gains nothing.
+    """
+    if len(bound) == len(outer.bound) or not all(map(_has_mark, choose_triggers(outer, 1)[0])):
+        return ()
+    body = Expr(smt.OR, (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core), BOOL)
+    wanted = frozenset(bound)
+    chosen, covered = _covering_guards(smt.FORALL, body, wanted)
+    if covered != wanted:
+        return ()
+    return tuple(dict.fromkeys((tuple(chosen), *_other_triggers(body, wanted, chosen))))
+
+
+def _has_mark(trigger: Sequence[Expr]) -> bool:
+    return any(term.name in (INT_MARK, ANY_MARK) for term in trigger)
 
 
 def _covering_guards(kind: smt.Op, body: Expr, wanted: frozenset[Expr]) -> tuple[list[Expr], set[Expr]]:

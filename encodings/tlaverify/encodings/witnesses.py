@@ -11,6 +11,7 @@ from itertools import islice
 from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
+from tlaverify.encodings.concatenations import split_concatenations
 from tlaverify.encodings.instances import new_facts
 from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, covers, match
 from tlaverify.kernel import rules
@@ -61,6 +62,7 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     found = list(
         islice(covers(parts, possible, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))), MAX_INSTANCES)
     )
+    found[:0] = split_concatenations(parts, variables, possible)
     found += _combined_factors(parts, variables, possible)
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])
