@@ -150,3 +150,11 @@ def test_the_library_declares_no_constants() -> None:
     modules = [load_module(file).main for file in sorted(folder.glob("*.tla"))]
     assert len(modules) > 40
     assert [module.name for module in modules if module.constants] == []
+
+
+@pytest.mark.parametrize(("limit", "answer"), [(9, (0, [])), (3, (10, ["contradictory"]))])
+def test_an_example_has_as_many_atoms_as_a_cardinality_needs(
+    limit: int, answer: tuple[int, list[str]], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assumed = rf"NEW T, IsFiniteSet(T), Cardinality(T) >= 5, Cardinality(T) \in 0..{limit}"
+    assert diagnostics_of(f"INSTANCE FiniteSets\n{theorem(assumed)}", tmp_path, capsys) == answer

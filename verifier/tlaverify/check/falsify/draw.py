@@ -14,7 +14,6 @@ from tlaverify.models.evaluate.sorts import Sort
 from tlaverify.models.evaluate.values import Model, Undefined, Value, boolean, function
 from tlaverify.models.evaluate.work import Work
 
-_MODELS: Final = tuple(Model(f"m{n}") for n in (1, 2, 3))
 _SIZES: Final = (0, 1, 1, 2, 2, 2, 3)
 """Repeated sizes are drawn more often.  Small sets make it likely that premises hold and elements
 coincide."""
@@ -49,16 +48,19 @@ class Values:
     """The source of values for one interpretation.  It uses few atoms, so that equalities often hold."""
 
     def __init__(self, random: Random, literals: Sequence[Value], work: Work, count: int) -> None:
-        """literals: the numbers and strings that the theorem mentions.  count: how many atoms, 1 to 3."""
+        """literals: the numbers and strings that the theorem mentions.  count: how many atoms."""
         self.random: Final = random
         self._work: Final = work
+        # Draws repeat, so a set needs several for each atom to be nearly full.
+        self._sizes: Final = _SIZES if count <= max(_SIZES) else (1, count, 4 * count, 4 * count)
         mentioned = [n for n in literals if isinstance(n, int)]
         self._numbers: list[Value] = [*range(count)]
         if random.random() < 0.5:
             near = random.choice(mentioned or [0])
             self._numbers += [near, near + random.choice((-1, 1))]
         self._strings: Sequence[Value] = [s for s in literals if isinstance(s, str)] or ("a", "b")
-        self.atoms: Final[Sequence[Value]] = _MODELS[:count] if random.random() < 0.5 else range(count)
+        models = tuple(Model(f"m{n + 1}") for n in range(count))
+        self.atoms: Final[Sequence[Value]] = models if random.random() < 0.5 else range(count)
 
     def draw_value(self, sort: Sort, depth: int = _MAX_DEPTH) -> Value:
         """A value of the sort; an atom if the sort is not known."""
@@ -75,7 +77,7 @@ class Values:
             return tuple(self.draw_value(part, depth - 1) for part in sort.parts)
         if sort.shape == "record":
             return function({name: self.draw_value(part, depth - 1) for name, part in sort.fields.items()})
-        elements = [self.draw_value(sort.parts[0], depth - 1) for _ in range(random.choice(_SIZES))]
+        elements = [self.draw_value(sort.parts[0], depth - 1) for _ in range(random.choice(self._sizes))]
         if sort.shape == "set":
             return frozenset(elements)
         if sort.parts[0].representative.shape == "integer" and random.random() < 0.5:
@@ -108,7 +110,7 @@ class Values:
         return self.random.choice(samples) if samples else None
 
     def _draw_some(self, among: Value) -> list[Value]:
-        drawn = (self.draw_element(among) for _ in range(self.random.choice(_SIZES)))
+        drawn = (self.draw_element(among) for _ in range(self.random.choice(self._sizes)))
         return [value for value in drawn if value is not None]
 
     def _draw_function(self, ranges: Sequence[tuple[Value, Value]]) -> Value | None:

@@ -57,7 +57,7 @@ def with_consistency(
     results  the results of the run: the harder the proofs, the longer the search for a contradiction.
     caches   earlier answers, which are not computed again.
     """
-    work = {r.id: r.work for r in results}
+    work = {r.id: r.work for r in results if r.proved}
     memory = None if caches is None or options.recheck else caches.modules
     # Only a context without a cached result needs the dependencies, and most runs have none.
     dependencies = cache(partial(_dependencies, batch, results))

@@ -22,15 +22,17 @@ from tlaverify.check.falsify.claim import (
     theorems_by_place,
 )
 from tlaverify.check.falsify.draw import Lookup
-from tlaverify.check.falsify.search import PossibleCounterexample, falsify_claim
+from tlaverify.check.falsify.search import PossibleCounterexample, SearchOutcome, falsify_claim
 from tlaverify.check.session.consistency import ask_quickly
 from tlaverify.check.session.project import SelectedModule
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.identity import identity_of
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, negation, ref
+from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, conjunction, negation, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import term_of_value
 from tlaverify.solvers.schedule.options import Options
@@ -40,6 +42,8 @@ _STEPS: Final = 8_000
 """The evaluator's steps for each theorem: about 20 ms if it finds nothing."""
 _ATOMS: Final = (1, 1, 2)
 """Most assumptions hold in the smallest structure of their kind, such as a graph with one node."""
+_MAX_ATOMS: Final = 40
+"""The steps do not suffice for larger sets."""
 
 
 def satisfiable_theorems(
@@ -67,7 +71,7 @@ def satisfiable_theorems(
         if alike[name] != name:
             continue
         try:
-            outcome = deeply(partial(falsify_claim, claim, _STEPS, _ATOMS))
+            outcome = deeply(partial(_find_example, claim))
         except Exception:  # a shortcut must not end a run; the search for a contradiction follows
             continue
         if outcome.counterexample is not None:
@@ -77,6 +81,18 @@ def satisfiable_theorems(
     answers = ask_quickly(list(questions.values()), options, pool)
     satisfied |= {name for name, question in questions.items() if answers[question.id].proved}
     return [name for name in alike if alike[name] in satisfied]
+
+
+def _find_example(claim: TheoremClaim) -> SearchOutcome:
+    """Assumptions such as ``Cardinality(S) >= 5`` get a second search, with enough atoms."""
+    outcome = falsify_claim(claim, _STEPS, _ATOMS)
+    if outcome.counterexample or outcome.possible:
+        return outcome
+    terms = [term for whole in reached(claim.premises, claim.definitions) for term in subterms(whole)]
+    if not any(isinstance(term, Apply) and term.op.name == "Cardinality" for term in terms):
+        return outcome
+    largest = max((t.value for t in terms if isinstance(t, Num) and t.value < _MAX_ATOMS), default=0)
+    return falsify_claim(claim, _STEPS, (4, max(4, largest + 1)))
 
 
 def _claim(theorem: StatedTheorem, dependencies: Dependencies) -> TheoremClaim | None:

@@ -169,6 +169,8 @@ class Sorts:
 
     def _defined(self, term: Apply, env: Env) -> Sort:
         definition = self._definitions.get(term.op)
+        if definition is None and term.op.scope == "FiniteSets" and term.args:
+            _element(self._sort(term.args[0], env))
         if definition is None:
             return Sort()
         args = [self._operator(a, env) for a in term.args]
