@@ -1,20 +1,25 @@
-r"""Remove the variables that nothing reads, such as history variables and counters.
+r"""Cut a system down to the variables that a goal needs.
 
 A variable is unread if it occurs only in ``UNCHANGED`` and in assignments to unread variables. The reduced
 system has all behaviours of the original, projected onto the other variables. It has more if an assignment
 ``h' \in S`` can be unsatisfiable, so it only guides a search: proofs and traces use the original system.
 
-Source: Abadi and Lamport, "The existence of refinement mappings" (1991), section 5.1.
+A slice also drops the guards that read other variables, so it may violate a goal that the system satisfies.
+
+Source: Abadi and Lamport, "The existence of refinement mappings" (1991), section 5.1; Kurshan,
+"Computer-aided verification of coordinating processes" (1994), on localisation.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence, Set
+from collections import Counter
+from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
-from typing import TypeVar
+from typing import Final, TypeVar
 
-from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import map_children
+from tlaverify.kernel.binders import exists, open_bind
+from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -32,9 +37,12 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.language.semantics.table import Table
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import components
+from tlaverify.models.systems.unfold import all_conjuncts, components, unfold_head
 
 System = TypeVar("System", bound=TransitionSystem)
+
+_MAX_TESTS: Final = 4
+"""Each test in an assignment may double its size.  With more, their variables stay in the slice."""
 
 
 def without_unread(system: System, observed: Sequence[Term]) -> System:
@@ -54,6 +62,39 @@ def without_unread(system: System, observed: Sequence[Term]) -> System:
     return system
 
 
+def list_slices(system: System, observed: Sequence[Term]) -> Iterator[System]:
+    """Growing abstractions of the system, each with fewer variables than it has.
+
+    The first has the observed variables, and those from which they are computed.  Each further one adds the
+    variables that most often guard an assignment to these.
+    """
+    kept = set(variables_in(conjunction(observed), system.definitions))
+    while kept and (dropped := set(system.variables) - kept):
+        slicer = _Slicer(system, dropped)
+        part = slicer.erase(system)
+        missing = dropped.intersection(variables_in(conjunction([part.init, part.next]), part.definitions))
+        if not missing:
+            yield _without_unused_constants(part, observed)
+            if not slicer.guards:
+                return
+        kept |= missing or {v for v, count in slicer.guards.items() if count == max(slicer.guards.values())}
+
+
+def _without_unused_constants(system: System, observed: Sequence[Term]) -> System:
+    """Drop the constants that only other variables needed, and the ASSUMEs that mention them."""
+    used = symbols_in(conjunction([system.init, system.next, *observed]), system.definitions)
+    unused = set(system.constants).difference(used)
+    read = {t: {*symbols_in(t, system.definitions)} & {*system.constants} for t in system.assumed}
+    while linked := [own for own in read.values() if own & unused and own - unused]:
+        unused.difference_update(*linked)
+    dropped = {statement for statement, own in read.items() if own <= unused}
+    return replace(
+        system,
+        module=replace(system.module, constants=tuple(c for c in system.constants if c not in unused)),
+        assumptions=tuple(fact for fact in system.assumptions if fact.hypothesis.statement not in dropped),
+    )
+
+
 class _Eraser:
     """Replaces the assignments to some variables by TRUE."""
 
@@ -63,9 +104,7 @@ class _Eraser:
         self._primed = {builtin("'", v) for v in self._variables}
 
     def erase(self, system: System) -> System:
-        for symbol in symbols_in(system.next, system.definitions):
-            if symbol.level is Level.ACTION and (known := self._definitions.get(symbol)):
-                self._definitions[symbol] = replace(known, body=self._in_action(known.body))
+        self._rewrite_definitions(system)
         init = self._in_init(system.init)
         module = replace(
             system.module,
@@ -82,6 +121,11 @@ class _Eraser:
             actions=tuple(replace(a, formula=self._in_action(a.formula)) for a in system.actions),
         )
 
+    def _rewrite_definitions(self, system: TransitionSystem) -> None:
+        for symbol in symbols_in(system.next, system.definitions):
+            if symbol.level is Level.ACTION and (known := self._definitions.get(symbol)):
+                self._definitions[symbol] = replace(known, body=self._in_action(known.body))
+
     def _in_action(self, term: Term) -> Term:
         if is_builtin_of(term, ("=", "\\in")) and term.args[0] in self._primed:
             return builtin("TRUE")
@@ -93,8 +137,8 @@ class _Eraser:
     def _in_init(self, term: Term) -> Term:
         if is_builtin_of(term, ("=", "\\in")) and term.args[0] in self._variables:
             return builtin("TRUE")
-        exists = isinstance(term, Bind) and term.binder is Binder.EXISTS
-        if exists or isinstance(term, Let) or is_builtin_of(term, ("/\\", "\\/")):
+        is_choice = isinstance(term, Bind) and term.binder is Binder.EXISTS
+        if is_choice or isinstance(term, Let) or is_builtin_of(term, ("/\\", "\\/")):
             return map_children(term, self._in_init)
         if isinstance(term, Apply) and (known := self._definitions.get(term.op)) and not known.recursive:
             self._definitions[term.op] = replace(known, body=self._in_init(known.body))
@@ -104,3 +148,60 @@ class _Eraser:
         parts = list(components(term, self._definitions))
         rest = [p for p in parts if p not in self._variables]
         return term if rest == parts else builtin("<<>>", *rest)
+
+
+class _Slicer(_Eraser):
+    """Also replaces the conditions on the variables by TRUE, and a test of them by a free choice.
+
+    guards  counts the variables in such conditions, if these decide about an assignment that stays.
+    """
+
+    def __init__(self, system: TransitionSystem, variables: Set[Symbol]) -> None:
+        super().__init__(system, variables)
+        self.guards: Counter[Symbol] = Counter()
+
+    def _rewrite_definitions(self, system: TransitionSystem) -> None:
+        """A variable may be an argument of an action, so each call is expanded instead."""
+
+    def _find_dropped(self, term: Term) -> set[Symbol]:
+        return {v for v in variables_in(term, self._definitions) if ref(v) in self._variables}
+
+    def _in_action(self, term: Term) -> Term:
+        if not self._find_dropped(term):
+            return term
+        term = unfold_head(term, self._definitions)
+        if is_builtin(term, "UNCHANGED"):
+            return super()._in_action(term)
+        if is_builtin(term, "/\\"):
+            parts = list(all_conjuncts(term, self._definitions))
+            sliced = conjunction([p for p in map(self._in_action, parts) if not is_builtin(p, "TRUE")])
+            if self._assigns(sliced):
+                tests = (part for part in parts if not mentions_next(part, self._definitions))
+                self.guards.update(v for test in tests for v in self._find_dropped(test))
+            return sliced
+        if is_builtin(term, "\\/"):
+            return map_children(term, self._in_action)
+        if not mentions_next(term, self._definitions):
+            return builtin("TRUE")
+        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+            bounds, body = open_bind(term)
+            body = self._in_action(body)
+            return exists(bounds, body) if any(b.symbol in body.free for b in bounds) else body
+        if is_builtin(term, "IF") and not self._find_dropped(term.args[0]):
+            return map_children(term, self._in_action)
+        return self._split_test(term) if is_builtin(term, "IF") or self._assigns(term) else builtin("TRUE")
+
+    def _split_test(self, term: Term) -> Term:
+        r"""``x' = IF c THEN a ELSE b`` becomes ``x' = a \/ x' = b``.  Other reads of the variables stay."""
+        tests = [t for t in (term, *subterms(term)) if is_builtin(t, "IF") and self._find_dropped(t.args[0])]
+        if not tests or len({*tests}) > _MAX_TESTS or not tests[0].free <= term.free:
+            return term
+        ways = (self._in_action(replace_terms(term, {tests[0]: way})) for way in tests[0].args[1:])
+        if self._assigns(either := builtin("\\/", *ways)):
+            self.guards.update(self._find_dropped(tests[0].args[0]))
+        return either
+
+    def _assigns(self, action: Term) -> bool:
+        """Whether the action primes anything but the dropped variables."""
+        terms = (t for whole in reached([action], self._definitions) for t in subterms(whole))
+        return any(is_builtin(t, "'") and t not in self._primed for t in terms)

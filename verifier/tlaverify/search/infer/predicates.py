@@ -2,18 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from itertools import islice
 from typing import Final
 
+from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.question.goals import SafetyGoal, choose_typing, make_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Kind, Term, conjunction, ref
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Kind,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.models.traces.trace import Violated
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
@@ -22,9 +36,16 @@ from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
+from tlaverify.search.infer.mining.by_label import guess_types_by_label
+from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
+from tlaverify.search.infer.mining.selection import FactSelection
 
 _MAX_WORK_SHARE: Final = 0.2
 """Share of the work that ``verify infer`` would do.  The other strategies need time, too."""
+_MAX_LABELLED: Final = 12
+"""Each guess costs a query in each round of the selection."""
+_SELECTION_SECONDS: Final = 1.0
+"""The nominal seconds for mining in one system.  One or two lemmas fit into that."""
 
 
 def infer_types(system: TransitionSystem) -> tuple[Term, ...]:
@@ -35,6 +56,42 @@ def infer_types(system: TransitionSystem) -> tuple[Term, ...]:
         return ()
     wider = typing.widen(system.definitions)
     return tuple(dict.fromkeys((*conjuncts(typing.formula), *conjuncts(wider.formula))))
+
+
+def guess_domains(system: TransitionSystem, variables: Collection[Symbol]) -> tuple[Term, ...]:
+    """``DOMAIN v = S`` for those of the variables that Init makes functions.  This needs no states."""
+    definitions, found = system.definitions, []
+    for part in all_conjuncts(system.init, definitions):
+        if is_builtin_of(part, ("=", "\\in")) and part.args[0] in map(ref, variables):
+            value = unfold_head(part.args[1], definitions)
+            domain = value.args[0] if is_builtin(value, "[->]") else None
+            if isinstance(value, Bind) and value.binder is Binder.FUNCTION and len(value.bounds) == 1:
+                domain = value.bounds[0].domain
+            if domain is not None:
+                found.append(builtin("=", builtin("DOMAIN", part.args[0]), domain))
+    return tuple(found)
+
+
+def guess_invariants(system: TransitionSystem, always: Sequence[Term]) -> Iterator[tuple[Term, ...]]:
+    """Groups of predicates that may make the state predicates ``always`` inductive, the cheapest first."""
+    domains, goal = guess_domains(system, system.variables), conjunction(always)
+    yield domains
+    with suppress(DiagnosticError):
+        if (problem := _make_problem(system, always)) is None or not (
+            walks := gather_evidence(problem, QUICK_SHARE)
+        ):
+            return
+        mine, typing = Mine(walks, [goal], (), (), is_quick=True), problem.typing.formula
+        if not mine.is_true(goal):
+            return
+        yield (types := tuple(conjuncts(typing)))
+        if labelled := tuple(islice(guess_types_by_label(mine, typing), _MAX_LABELLED)):
+            yield *domains, *labelled
+            yield *types, *labelled
+        selection = FactSelection(mine, goal, [typing], {}, lambda: ())
+        selection.seconds = _SELECTION_SECONDS
+        if selection.complete():
+            yield *types, *selection.lemmas
 
 
 def infer_lemmas(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:

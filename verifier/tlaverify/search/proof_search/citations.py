@@ -30,7 +30,7 @@ from tlaverify.search.proof_search.premise_selection import (
     select_facts_without_next,
     select_helpful_steps,
 )
-from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver
+from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, SHALLOW, TYPED, WHOLE, BudgetedProver
 from tlaverify.search.proof_search.shapes import list_assumed_terms, needs_induction
 
 _COMPLETE_INDEX: Final = 1
@@ -63,6 +63,10 @@ _STATE_GOAL_SECONDS: Final = 0.6
 
 Each of them will take about as long.
 """
+_LOOP_SECONDS: Final = 0.12
+"""A first query that takes so many nominal seconds probably has a matching loop, as will a longer one."""
+_MAX_GLANCES: Final = 6
+"""Together they cost a quarter of one long query."""
 _MAX_LEMMAS: Final = 6
 """How many action-level theorems are cited in the first attempt on a divisible goal.
 
@@ -141,7 +145,7 @@ def cite(
     pragmas: tuple[str, ...] = ()
     if temporal:
         pragmas = ("PTL",)
-    elif _mentions_enabled(obligation):
+    elif mentions_enabled(obligation):
         pragmas = ("ExpandENABLED",)
     bare = replace(bare, backends=bare.backends | {p.lower() for p in pragmas})
     if temporal:
@@ -149,6 +153,8 @@ def cite(
         if found is not None:
             return found
     first = [] if temporal else drop_repeated(list_first_selections(obligation, own))
+    if len(first) > 1 and (found := _glance(bare, first, prover, pragmas)):
+        return found
     for selection, effort in (*((s, TYPED) for s in first), *((s, WHOLE) for s in first[-1:])):
         taken = prover.prove(with_additions(bare, selection), effort)
         if taken is not None:
@@ -171,12 +177,15 @@ def cite(
     refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
     end = prover.spent + min(part, goal_share) * prover.budget
     for effort, chosen in passes:
+        began = prover.spent
         for number, selection in enumerate(chosen):
             if prover.spent > end:
                 return None
             variant = with_additions(bare, selection)
             enough: Effort | Refutation | None
             if number == _COMPLETE_INDEX and effort is QUICK and refutable:
+                if prover.spent - began > _LOOP_SECONDS and (found := _glance(bare, chosen, prover, pragmas)):
+                    return found
                 enough = prover.decide([variant])[0]
                 # a counterexample to this selection also holds with more theorems
                 if isinstance(enough, Refutation):
@@ -185,6 +194,16 @@ def cite(
                 enough = prover.prove(variant, effort)
             if enough is not None:
                 return SufficientPremises(bare, selection, enough, pragmas)
+    return None
+
+
+def _glance(
+    bare: Obligation, selections: Sequence[Selection], prover: BudgetedProver, pragmas: tuple[str, ...]
+) -> SufficientPremises | None:
+    """One tiny query for each of the smallest selections, before any gets a long one."""
+    for selection in sorted(selections, key=len)[:_MAX_GLANCES]:
+        if (taken := prover.prove(with_additions(bare, selection), SHALLOW)) is not None:
+            return SufficientPremises(bare, selection, taken, pragmas)
     return None
 
 
@@ -289,7 +308,7 @@ def _is_quantified(term: Term, obligation: Obligation) -> bool:
     return quantifier and level_of(term, obligation.definitions) is Level.TEMPORAL
 
 
-def _mentions_enabled(obligation: Obligation) -> bool:
+def mentions_enabled(obligation: Obligation) -> bool:
     """Whether ENABLED occurs in the goal or in a hypothesis."""
     statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
     return any(is_builtin(t, "ENABLED") for term in terms_of(statements) for t in subterms(term))

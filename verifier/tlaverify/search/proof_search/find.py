@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence, Set
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from typing import Final
 
@@ -38,7 +38,13 @@ from tlaverify.search.proof_search.shapes import is_recursive, list_assumed_term
 from tlaverify.search.proof_search.strategies.abduction import prove_from_failing_case
 from tlaverify.search.proof_search.strategies.bridges import propose_bridges
 from tlaverify.search.proof_search.strategies.cases import split_into_actions, split_into_disjuncts
-from tlaverify.search.proof_search.strategies.constructions import try_constructions, try_picks
+from tlaverify.search.proof_search.strategies.constructions import (
+    combines_witnesses,
+    try_compositions,
+    try_constructions,
+    try_picks,
+)
+from tlaverify.search.proof_search.strategies.enabling import spell_out_fairness
 from tlaverify.search.proof_search.strategies.extension import (
     prove_by_extensionality,
     state_concatenation_indices,
@@ -76,6 +82,7 @@ from tlaverify.search.proof_search.unused_steps import drop_unused_steps
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
     prove_by_step_lemma,
+    spell_out_fairness,
     prove_invariance,
     split_properties,
     propose_bridges,
@@ -112,6 +119,9 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
 """The strategies, in the order in which they are tried."""
 _FACT_ADDING: Final[tuple[Strategy, ...]] = (add_instances,)
 """Strategies that only add facts. These are also tried beyond the depth limit."""
+
+_CONSTRUCTIVE: Final[tuple[Strategy, ...]] = (split_into_parts, try_picks, try_compositions)
+"""For a goal that combines witnesses, these come before any long query."""
 
 _SPECULATIVE: Final[tuple[Strategy, ...]] = (
     prove_by_induction,
@@ -295,6 +305,8 @@ class _ProofSearch:
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
+        if level <= self.depth and self._construct(obligation, level):
+            return True
         part = _choose_citation_share(obligation) if level <= self.depth else 1.0
         proved = self._cite(obligation, part=part, thorough=level > self.depth)
         if proved is not None:
@@ -312,6 +324,16 @@ class _ProofSearch:
                 return True
             self.draft = before
         return self._mark_open(obligation, "no proof was found")
+
+    def _construct(self, obligation: Obligation, level: int) -> bool:
+        """Split, pick and construct, if the goal calls for that.  A failure leaves the draft as it was."""
+        problem, before = Subgoal(self.theorem, obligation, self.facts, self.prover), self.draft
+        with self.prover.limit_share(_CONSTANT_GOAL_SHARE), suppress(OutOfBudget):
+            is_due = combines_witnesses(problem) and not all(problem.follow([obligation.goal]))
+            if is_due and self._reduce(obligation.step, obligation, level, strategies=_CONSTRUCTIVE) == 0:
+                return True
+        self.draft = before
+        return False
 
     def _cite(
         self, obligation: Obligation, share: float = 1.0, part: float = 1.0, thorough: bool = False
@@ -338,7 +360,12 @@ class _ProofSearch:
         return True
 
     def _reduce(
-        self, at: str, obligation: Obligation, level: int, before: tuple[DraftStep, ...] = ()
+        self,
+        at: str,
+        obligation: Obligation,
+        level: int,
+        before: tuple[DraftStep, ...] = (),
+        strategies: Sequence[Strategy] = STRATEGIES,
     ) -> int | None:
         """Try the strategies until one proves the goal; otherwise keep the one with the fewest open leaves.
 
@@ -350,7 +377,7 @@ class _ProofSearch:
         fewest: int | None = None
         tried: list[StepsProof] = []
         problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self.inferred)
-        for strategy in STRATEGIES if level <= self.depth else _FACT_ADDING:
+        for strategy in strategies if level <= self.depth else _FACT_ADDING:
             try:
                 for steps in strategy(problem):
                     if steps in tried:
@@ -358,7 +385,9 @@ class _ProofSearch:
                     tried.append(steps)
                     self.draft = start
                     with self._limit_budget(strategy):
-                        left = self._try(at, StepsProof((*before, *steps.steps)), level, len(before))
+                        left = self._try(
+                            at, StepsProof((*before, *steps.steps)), level, len(before), strategies
+                        )
                     if left == 0:
                         return 0
                     if left is not None and (fewest is None or left < fewest):
@@ -377,7 +406,9 @@ class _ProofSearch:
         left = self.prover.budget - self.prover.kept - self.prover.spent
         return self.prover.limit_share(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
 
-    def _try(self, at: str, steps: StepsProof, level: int, since: int) -> int | None:
+    def _try(
+        self, at: str, steps: StepsProof, level: int, since: int, strategies: Sequence[Strategy]
+    ) -> int | None:
         """Prove the steps of a reduction.
 
         Returns the number of open leaves, or None if the steps do not imply the goal.
@@ -407,11 +438,11 @@ class _ProofSearch:
             again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
             proved = (
                 None
-                if picked
+                if picked or strategies is _CONSTRUCTIVE
                 else self._cite(goal, _RETRY_SHARE if again else 1.0, _choose_citation_share(goal))
             )
             if proved is None:
-                return self._reduce(at, goal, level, done)
+                return self._reduce(at, goal, level, done, strategies)
             return 0 if proved else 1
         left = 0
         for obligation in inside:

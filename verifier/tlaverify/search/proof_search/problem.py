@@ -13,13 +13,14 @@ from tlaverify.explain.citations.additions import definitions_around, with_addit
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.binders import bind, fresh, open_bind
 from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
+from tlaverify.kernel.term import Bind, Binder, Level, Term, conjunction, free_name, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE, Writer, called, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
+from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite, mentions_enabled
 from tlaverify.search.proof_search.facts import Citable
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.minimisation import LEAF_SHARE, CitationHistory
@@ -73,6 +74,7 @@ class Subgoal:
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], ByProof] | None:
         """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
+        offered = self._narrow(given, offered, goal)
         names = {assume(t, self.obligation.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
         # formulas at the front are dropped first
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
@@ -81,6 +83,23 @@ class Subgoal:
             return None
         cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
         return tuple(t for f, t in names.items() if f in found.facts), self.write_by(cited)
+
+    def _narrow(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> Sequence[Term]:
+        """Keep only the inferred domains, or the types of the goal's own variables, if that proves the goal.
+
+        An inferred type has yet to be proved, which may be harder than the theorem.
+        """
+        guessed = self.inferred.offered
+        if not any(t in guessed for t in offered):
+            return offered
+        definitions = self.obligation.definitions
+        states = [t for t in (*given, goal) if not is_builtin_of(t, ("[]_", "<<>>_", "ENABLED"))]
+        read = set(variables_in(conjunction(states), definitions))
+        own = [t for t in offered if not is_builtin(t, "'") and read.issuperset(variables_in(t, definitions))]
+        for fewer in ([t for t in own if t not in self.inferred.types], own):
+            if all(self.hold((*fewer, *given), [goal], quickly=True)):
+                return fewer
+        return offered
 
     def prove_implication(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
@@ -123,6 +142,7 @@ class Subgoal:
                 omitted=False,
                 hypotheses=(*assumed, *o.hypotheses),
                 visible=frozenset(worth_expanding(o.definitions)),
+                backends=o.backends | {"expandenabled"} if mentions_enabled(o) else o.backends,
             )
             for o in (self._build_query(given, goal) for goal in goals)
         ]

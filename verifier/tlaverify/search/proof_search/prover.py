@@ -50,6 +50,7 @@ class OutOfBudget(Exception):
 
 TYPED: Final = Effort("probe", 1.0, ("typed-def",))
 """The first effort to try. This encoding proves most goals; the others cost far more on long formulas."""
+SHALLOW: Final = Effort("shallow", 1.0, ("typed-def",))
 QUICK: Final = Effort("probe", 0.25)
 BRIEF: Final = Effort("probe", 0.5)
 WHOLE: Final = Effort("probe", 1.0)

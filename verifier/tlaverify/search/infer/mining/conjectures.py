@@ -112,7 +112,7 @@ class Conjectures:
         tests = (term for term in subterms(goal) if is_builtin(term, "="))
         for label in dict.fromkeys(t.args[1].value for t in tests if isinstance(t.args[1], Str)):
             labels = [label]
-            for other in next((own for own in map(_list_labels, self._paths) if label in own), []):
+            for other in next((own for own in map(list_labels, self._paths) if label in own), []):
                 wider = _replace_label([*labels, other], goal)
                 if other != label and all(
                     walks.find_counterexample(wider) is None for walks in self._evidence
@@ -122,18 +122,18 @@ class Conjectures:
                 yield _replace_label(labels, goal)
 
 
-def _list_labels(path: Path) -> list[str]:
+def list_labels(path: Path) -> list[str]:
     return sorted({value for _, value in path.values if isinstance(value, str)})[:_MAX_LABELS]
 
 
 def _replace_label(labels: Sequence[str], term: Term) -> Term:
     """Let each test for the first label accept all of them."""
     if is_builtin(term, "=") and term.args[1] == Str(labels[0]):
-        return _test_labels(term.args[0], labels)
+        return state_labels(term.args[0], labels)
     return map_children(term, partial(_replace_label, labels))
 
 
-def _test_labels(term: Term, labels: Sequence[str]) -> Apply:
+def state_labels(term: Term, labels: Sequence[str]) -> Apply:
     if len(labels) == 1:
         return builtin("=", term, Str(labels[0]))
     return builtin("\\in", term, builtin("{}", *map(Str, sorted(labels))))
@@ -203,7 +203,7 @@ class _ScopeConjectures:
                     isinstance(part, Str) and part.value in labels for part in parts
                 )
                 if labels and not is_tautology:
-                    guards.append(_test_labels(term, labels))
+                    guards.append(state_labels(term, labels))
             for guard in guards:
                 if table.is_own(guard, atom.formula):
                     yield close(table.scope, builtin("=>", guard, atom.formula))
@@ -301,7 +301,7 @@ class _ScopeConjectures:
             sets = (tuple(str(v) for v, rows in table[term].items() if rows & region) for region in regions)
             for labels in sorted(dict.fromkeys(filter(None, sets)), key=len):
                 yield _Atom(
-                    table.add_conditions(_test_labels(term, labels)), sum(table[term][v] for v in labels)
+                    table.add_conditions(state_labels(term, labels)), sum(table[term][v] for v in labels)
                 )
 
     def _list_bounds(self) -> Iterator[_Atom]:

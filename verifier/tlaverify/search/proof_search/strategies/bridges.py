@@ -6,7 +6,7 @@ After:  the step ``Q => R``; the rest is propositional temporal logic.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice, product
 from typing import Final
@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_o
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.search.proof_search.inferred import InferredInvariants
 from tlaverify.search.proof_search.problem import Subgoal, add_qed, number_steps
-from tlaverify.search.proof_search.shapes import build_implication, claim_of, state_fair_step
+from tlaverify.search.proof_search.shapes import TemporalGoal, build_implication, claim_of, state_fair_step
 from tlaverify.search.proof_search.strategies.liveness import (
     leads_to_operands,
     list_invariants,
@@ -41,6 +41,13 @@ def propose_bridges(problem: Subgoal) -> Iterator[StepsProof]:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
+    yield from prove_by_implications(problem, claim, pairs)
+
+
+def prove_by_implications(
+    problem: Subgoal, claim: TemporalGoal, pairs: Sequence[tuple[Term, Term]]
+) -> Iterator[StepsProof]:
+    """Prove a temporal goal from those implications ``a => b`` in ``pairs`` that hold in all states."""
     # no step proves inferred types
     known = list_invariants(replace(problem, inferred=InferredInvariants()), claim)
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)

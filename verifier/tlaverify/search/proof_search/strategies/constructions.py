@@ -42,7 +42,7 @@ from tlaverify.search.proof_search.constructions import (
 )
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
 from tlaverify.search.proof_search.prover import LONG
-from tlaverify.search.proof_search.shapes import expose_head, match_existential
+from tlaverify.search.proof_search.shapes import expose_head, match_existential, open_goal
 
 _MAX_CANDIDATES: Final = 8
 """The largest number of sets or functions that are tried for one variable.
@@ -81,6 +81,37 @@ def try_constructions(problem: Subgoal) -> Iterator[StepsProof]:
         )
 
 
+def combines_witnesses(problem: Subgoal) -> bool:
+    """Whether the goal claims that a function exists, and so do several premises.  Solvers invent none."""
+    definitions = problem.obligation.definitions
+
+    def claims_function(formula: Term) -> bool:
+        shown = match_existential(formula, definitions)
+        space = None if shown is None else find_space(shown.bounds[0].domain, definitions)
+        return space is not None and space.to is not None
+
+    if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
+        return False
+    sequent = open_goal(problem.obligation.goal, definitions, problem.is_taken)
+    premises = (*problem.known, *(p for t in sequent.context if isinstance(t, Term) for p in conjuncts(t)))
+    return claims_function(sequent.goal) and sum(map(claims_function, premises)) > 1
+
+
+def try_compositions(problem: Subgoal) -> Iterator[StepsProof]:
+    """Like ``try_constructions``, from known members of the goal's domain.
+
+    The body alone selects the witness.  That it is a member, too, is often harder, and gets its own step.
+    """
+    for place in _find_in_goal(problem, problem.obligation.goal):
+        _, *body = conjuncts(place.formula)
+        if body and len(peers := _list_known_members(problem, place)) > 1:
+            for value in islice(
+                BuildingBlocks(peers, (), ()).construct_members(place.space), _MAX_CANDIDATES
+            ):
+                if all(problem.follow([substitute(conjunction(body), {place.variable: value})])):
+                    yield _write_witness(problem, place, value)
+
+
 def _list_known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
     """Return the functions that are known to be in the domain of the existential goal."""
     wanted, *_ = conjuncts(place.formula)
@@ -99,15 +130,18 @@ def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) 
     is_set = place.space.to is None and not place.space.sequences
     if found is None and is_set and place.goal and all(problem.follow(queries[:1], LONG)):
         found = values[0]
-    if found is None:
-        return
+    if found is not None:
+        yield _write_witness(problem, place, found)
+
+
+def _write_witness(problem: Subgoal, place: _Target, found: Term) -> StepsProof:
     if place.space.to is not None:
         name = problem.pick_name("h")
     else:
         name = problem.pick_name("s" if place.space.sequences else "D")
     named = substitute(place.formula, {place.variable: ref(Symbol(name, Kind.CONSTANT, scope="draft"))})
     steps = (problem.write_step(n, part) for n, part in enumerate(conjuncts(named), 1))
-    yield add_qed(problem.define(name, found), *steps)
+    return add_qed(problem.define(name, found), *steps)
 
 
 def _find_in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:

@@ -13,7 +13,7 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.rewrite import children, expand_call, replace_terms, subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.shapes import Definitions
@@ -49,6 +49,45 @@ def generalise_goals(
                     found[builtin("<=", variable, last)] = None
         if found:
             yield tuple(islice(found, _MAX_CANDIDATES))
+
+
+def guess_conserved(
+    goals: Iterable[Term], initially: Iterable[Term], definitions: Definitions
+) -> Iterator[Term]:
+    """``F(x, y) = F(A, B)``, if a goal compares something with F(A, B), and x and y start at A and B.
+
+    If F is defined as ``G(H(A, B))``, the equation for H comes first: it needs no reasoning about G.
+    """
+    starts = _find_starts(initially, definitions)
+    parts = (unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions))
+    sides = (side for part in parts for t in subterms(part) if is_builtin(t, "=") for side in t.args)
+    for result in dict.fromkeys(s for s in sides if not s.free and not variables_in(s, definitions)):
+        inner: Sequence[Term] = ()
+        if isinstance(result, Apply) and result.op in definitions and not definitions[result.op].recursive:
+            inner = [t for t in children(expand_call(definitions[result.op], result.args)) if not t.free]
+        for value in (*inner, result):
+            if value not in starts and (now := replace_terms(value, starts)) != value:
+                yield builtin("=", now, value)
+
+
+def guess_shrinking(
+    types: Iterable[Term], initially: Iterable[Term], definitions: Definitions
+) -> Iterator[Term]:
+    r"""``x \in SUBSET A`` for each set x that starts at A.  In a sample, another constant may equal A."""
+    sets = {t.args[0] for t in types if is_builtin(t, "\\in") and is_builtin(t.args[1], "SUBSET")}
+    for start, variable in _find_starts(initially, definitions).items():
+        if variable in sets:
+            yield builtin("\\in", variable, builtin("SUBSET", start))
+
+
+def _find_starts(initially: Iterable[Term], definitions: Definitions) -> dict[Term, Term]:
+    """For some constants, a variable that has it as its initial value."""
+    equations = (p for t in initially for p in all_conjuncts(t, definitions) if is_builtin(p, "="))
+    return {
+        value: variable
+        for variable, value in (equation.args for equation in equations)
+        if isinstance(value, Apply) and value.op.kind is Kind.CONSTANT and variables_in(variable, {})
+    }
 
 
 def _find_compared_variables(

@@ -18,7 +18,7 @@ def supply_types(strategy: Strategy) -> Strategy:
     def prove_with_types(problem: Subgoal) -> Iterator[StepsProof]:
         for steps in strategy(problem):
             used = {p for step in steps.steps for p in step.given}
-            types = [t for t in problem.inferred.types if used & {*add_primed([t])}] if used else []
+            types = [t for t in problem.inferred.offered if used & {*add_primed([t])}] if used else []
             if not types:
                 yield steps
                 continue

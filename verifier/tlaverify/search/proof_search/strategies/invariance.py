@@ -37,10 +37,15 @@ from tlaverify.search.proof_search.shapes import (
     claim_of,
     list_assumed_terms,
 )
-from tlaverify.search.proof_search.strategies.generalise import generalise_goals
+from tlaverify.search.proof_search.strategies.generalise import (
+    generalise_goals,
+    guess_conserved,
+    guess_shrinking,
+)
 from tlaverify.search.proof_search.strategies.strengthen import (
     add_primed,
     close_under_steps,
+    find_support,
     list_predicates_in_scope,
     select_inductive_predicates,
 )
@@ -51,6 +56,9 @@ _STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
 
 They are cumulative, and leave a quarter for the proof itself.
 """
+
+_GUESSES_SHARE: Final = 0.1
+"""Share of the budget for the cheap guesses.  A right one needs a few short queries."""
 
 _LONG_INVARIANT_CHARS: Final = 50
 """An invariant of at least this many characters gets a local definition.
@@ -90,6 +98,8 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
         _list_extra_predicates(problem, claim, states) if _count_failed(best) else ()
     ):
         stronger: list[DraftStep] = []
+        if number == 1 and len(states) == len(claim.always):
+            yield from _prove_from_guesses(problem, claim, known, states)
         if number == 1 and (written := _prove_from_tested_predicates(problem, claim, known, states)):
             yield add_qed(*number_steps(written))
         with problem.prover.limit_share(share), suppress(OutOfBudget):
@@ -109,6 +119,33 @@ def prove_invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if found is not None and (not _count_failed(found) or _count_failed(plain)):
         yield add_qed(*number_steps(found))
     yield add_qed(*number_steps(plain))
+
+
+def _prove_from_guesses(
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
+) -> Iterator[StepsProof]:
+    """Try cheap guesses with short queries, before any guess gets a long one."""
+    whole: Sequence[Term] = ()
+    with problem.prover.limit_share(_GUESSES_SHARE), suppress(OutOfBudget):
+        groups = filter(None, _list_guesses(problem, claim, states))
+        whole = next(filter(None, (find_support(problem, claim, known, states, g) for g in groups)), ())
+    if whole:
+        steps = [*_write_induction(problem, claim, known, whole)]
+        steps += _write_other_conclusions(problem, claim, (*known, conjunction(whole)))
+        if not _count_failed(steps):
+            steps = _add_invariance_step(problem, claim, steps, whole)
+            yield add_qed(*number_steps(name_invariant(problem, steps, whole)))
+
+
+def _list_guesses(
+    problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
+) -> Iterator[tuple[Term, ...]]:
+    inferred, definitions = problem.inferred, problem.obligation.definitions
+    yield inferred.list_domains(states)
+    initially = claim.list_initial_premises(definitions)
+    for conserved in guess_conserved(states, initially, definitions):
+        yield *inferred.types, *guess_shrinking(inferred.types, initially, definitions), conserved
+    yield from inferred.propose_from_slices(claim.always)
 
 
 def _prove_from_tested_predicates(

@@ -137,7 +137,7 @@ def list_invariants(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     known = tuple(
         dict.fromkeys((*list_known_invariants(claim, problem.facts, definitions), *given, *earlier))
     )
-    return known or problem.inferred.types
+    return known or problem.inferred.offer_types(claim.other)
 
 
 def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:

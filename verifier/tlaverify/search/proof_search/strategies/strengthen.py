@@ -11,13 +11,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import Level, Term, builtin, ref
+from tlaverify.kernel.term import Level, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.search.proof_search.facts import collect_symbols
 from tlaverify.search.proof_search.problem import Subgoal
 from tlaverify.search.proof_search.shapes import TemporalGoal
+from tlaverify.solvers.minimal import shrink
 
 _MAX_PREDICATES: Final = 12
 """Maximum number of predicates to try. The latest definitions are preferred, as they use earlier ones."""
@@ -64,6 +65,29 @@ def select_inductive_predicates(
     return houdini(
         _select_preserved(problem, (*initially, *known), {p: p for p in left}, quickly), find_failing
     )
+
+
+def find_support(
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    goals: Sequence[Term],
+    guesses: Sequence[Term],
+) -> list[Term]:
+    """The goals with those guesses that make them inductive, by short queries; empty if none do."""
+
+    def is_kept(wanted: Sequence[Term], given: Sequence[Term]) -> bool:
+        after = builtin("'", conjunction(wanted))
+        return all(problem.hold((*given, *goals, *claim.steps, *add_primed(known)), [after], quickly=True))
+
+    if not is_kept(goals, guesses):
+        return []
+    initially = (*claim.list_initial_premises(problem.obligation.definitions), *known)
+    initial = _select_preserved(problem, initially, {p: p for p in guesses if p not in goals}, quickly=True)
+    kept = houdini(initial, lambda left: {p for p in left if not is_kept([p], left)})
+    if not is_kept(goals, kept):
+        return []
+    return [*shrink(kept, lambda fewer: is_kept([*fewer, *goals], fewer)), *goals]
 
 
 def _select_preserved(
