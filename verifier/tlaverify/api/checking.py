@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
-from tlaverify.api.advice import Advice
+from tlaverify.api.advice import Advice, EarlyHints
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.job import Job, Module, ModuleText
@@ -21,6 +21,7 @@ from tlaverify.check.session.caching import Caches, open_caches
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.confirm import confirmed_run, disagreeing
 from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
+from tlaverify.check.session.hints import CitationSearch
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import Run
 from tlaverify.check.session.run import Observer, run_project
@@ -203,9 +204,9 @@ def _check_proofs(
         selection.project or _read_proofs(selection, request, advice, caches, pool)
     )
     observer.on_read(project)
-    run = check_project(
-        project, options, pool, observer, caches, confirm=request.confirm, started=started
-    ).run
+    search = CitationSearch(project, options, pool, caches)
+    watcher = EarlyHints(observer, search) if request.advise else observer
+    run = check_project(project, options, pool, watcher, caches, confirm=request.confirm, started=started).run
     if request.confirm_tlapm and not run.interrupted:
         from tlaverify.check.session.tlapm import confirmed_by_tlapm
 
@@ -213,7 +214,7 @@ def _check_proofs(
     project = replace(project, diagnostics=run.diagnostics)
     hints = []
     if request.advise and selection.proofs is not None:
-        hints = advice.lines(run, project, options, pool)
+        hints = advice.lines(run, project, search)
         run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
         if not (run.interrupted or project.unreadable or project.unmatched or selection.models):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
@@ -330,6 +331,9 @@ class _Reporter(CheckObserver):
 
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         return nullcontext(lambda result: self._job.on_progress(f"{result.id}: {word(result.verdict)}"))
+
+    def on_hint(self, line: str) -> None:
+        self._job.on_progress(line)
 
     def on_status(self, line: str) -> None:
         self._job.report(line)

@@ -159,7 +159,7 @@ class LiveProgress:
             emoji=False,
             width=view.width,
         )
-        self._plain = PlainProgress(plan, self._above, view)
+        self._plain = PlainProgress(plan, self.print_above, view)
         self._left = {theorem.outline.id: len(ids) for _, theorems in plan for theorem, ids in theorems}
         self._sizes = dict(self._left)
         self._names = {
@@ -196,7 +196,7 @@ class LiveProgress:
             self._left[owner] -= 1
         self._plain(result)
 
-    def _above(self, line: str) -> None:
+    def print_above(self, line: str) -> None:
         from rich.text import Text
 
         self._console.print(Text.from_ansi(line), soft_wrap=True)

@@ -101,3 +101,16 @@ def test_facts_that_contradict_are_not_suggested(missing) -> None:  # type: igno
     consistent = ABSURD.replace("n = n + 1 /\\ a = n", "n = 3 /\\ a = n").replace("a = a + 1", "a < 4")
     found, _ = missing("Absurd", consistent)["T"]
     assert (found["facts"], found["unproved"]) == (["Wrong"], {}), "the true twin"
+
+
+def test_many_steps_get_their_hints_before_their_verdicts(loaded: str, tmp_path: Path) -> None:
+    steps = "".join(f"D{n} == {n}\nTHEOREM T{n} == D{n} = {n} OBVIOUS\n" for n in range(4))
+    (tmp_path / "Many.tla").write_text(f"---- MODULE Many ----\n{steps}====\n", encoding="utf-8")
+    done = subprocess.run(
+        [loaded, "check", "Many.tla", "--no-cache", "--jobs", "1"],
+        cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
+    )  # fmt: skip
+    assert done.returncode == 11
+    for n in range(4):
+        assert f"still trying Many!T{n}; it is proved with this cited too, add: DEF D{n}" in done.stderr
+        assert f"hint: Many!T{n} is proved with this cited too, add: DEF D{n}" in done.stdout

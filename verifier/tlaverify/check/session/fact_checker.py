@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from tlaverify.check.session.contexts import proves_anything
@@ -10,13 +10,29 @@ from tlaverify.check.session.results import covers
 from tlaverify.check.session.standing import Standing, Stated
 
 if TYPE_CHECKING:
-    from tlaverify.check.session.project import SelectedModule
+    from tlaverify.check.session.project import Project, SelectedModule
     from tlaverify.kernel.sequent import Hypothesis, Obligation
     from tlaverify.obligations.step_outline import StepOutline
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.result import Result
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 class FactChecker(Standing):
-    """Checks facts that a step could cite, by proving them."""
+    """Checks facts that a step could cite, by proving them.
+
+    results  known results, by file and id.  They serve only for suggestions, never for ``unproved``.
+    """
+
+    def __init__(
+        self,
+        project: Project,
+        options: Options,
+        pool: WorkerPool,
+        results: Mapping[tuple[str, str], Result] | None = None,
+    ) -> None:
+        super().__init__(project, options, pool)
+        self._results = {} if results is None else results
 
     def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
         """Return the problem of each fact in ``added``. Facts without a problem are omitted.
@@ -37,9 +53,29 @@ class FactChecker(Standing):
     def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:
         if fact.is_assumption or not fact.name or fact.place is None:
             return ""
-        if fact.name.startswith("<"):
-            return self._state_of(self._step(module, obligation, fact.name))
-        return self._state_of(self._stated(module, fact.place))
+        is_step = fact.name.startswith("<")
+        stated = self._step(module, obligation, fact.name) if is_step else self._stated(module, fact.place)
+        return "" if stated is None or self._is_known(stated) else self._state_of(stated)
+
+    def _is_known(self, stated: Stated) -> bool:
+        """Whether the known results prove it, and all theorems that it rests on."""
+        theorems = {
+            t.outline.place: [(t.outline.place.path, name) for name in t.ids]
+            for module in (*self._project.modules, *self._project.cited)
+            for t in module.known
+            if not t.left_out
+        }
+        todo, seen = [(o.place.path, o.id) for o in stated.obligations], set()
+        for key in todo:  # the loop appends to the list
+            if (result := self._results.get(key)) is None or not result.proved:
+                return False
+            for cited in result.rests_on:
+                if cited.kind == "theorem" and cited.place not in seen:
+                    if cited.place not in theorems:
+                        return False
+                    seen.add(cited.place)
+                    todo += theorems[cited.place]
+        return bool(todo)
 
     def _step(self, module: SelectedModule, obligation: Obligation, name: str) -> Stated | None:
         """The step that is called ``name`` at the place of the obligation."""

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.verdict import Refuted, Unknown
 
 if TYPE_CHECKING:
     from tlaverify.check.session.caching import Caches
+    from tlaverify.check.session.fact_checker import FactChecker
     from tlaverify.check.session.project import Project, SelectedModule
     from tlaverify.check.session.results import Run
+    from tlaverify.explain.citations.missing import MissingCitations
+    from tlaverify.kernel.sequent import Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
     from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _MAX_FAILED_STEPS: Final = 3
@@ -20,48 +26,83 @@ _MAX_FAILED_STEPS: Final = 3
 _MAX_OWN: Final = 12
 """If many steps fail, only so many get a search for citations, so that advice does not delay the result."""
 _MAX_OWN_TRIES: Final = 2
+_QUICK_BUDGET: Final = 0.1
+"""The factor on the budgets of the first tries.  With the right citation, most steps take milliseconds."""
+_QUICK_SHARE: Final = 2.0
+"""With that factor, all first tries for a step get a fifth of the step's own budget."""
 _MAX_STATES: Final = 1_000
 """The number of states to explore when looking for an invariant violation after a normal run."""
 
 
-def hint_lines(
-    run: Run, project: Project, options: Options, pool: WorkerPool, caches: Caches | None = None
-) -> list[str]:
-    """Find a citation that makes each unknown step provable, or a premise that a cited lemma lacks.
+class CitationSearch:
+    """The search for the citations that the steps of a run lack.  Its methods raise KeyboardInterrupt.
 
-    If there are many, only steps that do not cite their own assumptions are tried.
-    Results of earlier tries are taken from ``caches``.  Raises KeyboardInterrupt.
+    results  those of the run so far, by file and id.  A fact that they prove is not proved again.
     """
-    unknown = {r.id for r in run.results if isinstance(r.verdict, Unknown)}
-    asked = [o for o in project.obligations if o.id in unknown]
-    if run.interrupted or run.stopped or not asked:
-        return []
-    few = len(unknown) <= _MAX_FAILED_STEPS
-    first = asked[:_MAX_FAILED_STEPS]
-    if not few:
-        asked = [o for o in asked if o.unused_assumptions][:_MAX_OWN]
-    from tlaverify.check.session.fact_checker import FactChecker
-    from tlaverify.check.session.recursion import unused_equations
-    from tlaverify.check.session.trials import Trials
-    from tlaverify.explain.citations.missing import first_hints
-    from tlaverify.explain.citations.premises import missing_premises
-    from tlaverify.explain.citations.stuttering import left_out_stuttering
 
-    memory = None if caches is None else caches.modules
-    proved = Trials(options, pool, len(first), memory)
-    judge = FactChecker(project, options, pool)
-    found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _MAX_OWN_TRIES)
-    tried = ((o, missing_premises(o, Trials(options, pool, 0.5, memory))) for o in first if o.id not in found)
-    premises = {o.id: f"hint: {missing.advice(o.step)}" for o, missing in tried if missing}
-    left = [o for o in asked if o.id not in found and o.id not in premises] if few else []
-    steps = [(o, left_out_stuttering(o, proved)) for o in left]
-    unused = unused_equations([o for o, stuttering in steps if stuttering is None], proved)
-    return [
-        *(f"hint: {found[o.id].advice(o.step)}" for o in asked if o.id in found),
-        *(f"hint: {stuttering.advice(o.step)}" for o, stuttering in steps if stuttering is not None),
-        *premises.values(),
-        *unused,
-    ]
+    def __init__(self, project: Project, options: Options, pool: WorkerPool, caches: Caches | None) -> None:
+        self._project, self._options, self._pool = project, options, pool
+        self._memory = None if caches is None else caches.modules
+        self._found: dict[tuple[str, str], MissingCitations | None] = {}
+        self.results: Final[dict[tuple[str, str], Result]] = {}
+
+    @cached_property
+    def _judge(self) -> FactChecker:
+        from tlaverify.check.session.fact_checker import FactChecker
+
+        return FactChecker(self._project, self._options, self._pool, self.results)
+
+    def find_quickly(self, asked: Sequence[Obligation]) -> Iterator[tuple[Obligation, MissingCitations]]:
+        """Try single citations for the first steps, with tiny budgets."""
+        from tlaverify.check.session.trials import Trials
+        from tlaverify.explain.citations.missing import first_hints
+
+        options = replace(self._options, budget=self._options.budget * _QUICK_BUDGET, trial=True)
+        for obligation in asked[:_MAX_OWN]:
+            if (key := (obligation.place.path, obligation.id)) not in self._found:
+                proved = Trials(options, self._pool, _QUICK_SHARE, self._memory)
+                self._found[key] = first_hints([obligation], proved, self._judge).get(obligation.id)
+            if missing := self._found[key]:
+                yield obligation, missing
+
+    def hint_lines(self, run: Run) -> list[str]:
+        """Find a citation that makes each unknown step provable, or a premise that a cited lemma lacks.
+
+        If there are many, only steps that do not cite their own assumptions get more than the quick tries.
+        """
+        unknown = {r.id for r in run.results if isinstance(r.verdict, Unknown)}
+        failed = [o for o in self._project.obligations if o.id in unknown]
+        if run.interrupted or run.stopped or not failed:
+            return []
+        from tlaverify.check.session.recursion import unused_equations
+        from tlaverify.check.session.trials import Trials
+        from tlaverify.explain.citations.missing import first_hints
+        from tlaverify.explain.citations.premises import missing_premises
+        from tlaverify.explain.citations.stuttering import left_out_stuttering
+
+        options, pool, memory = self._options, self._pool, self._memory
+        few, first = len(unknown) <= _MAX_FAILED_STEPS, failed[:_MAX_FAILED_STEPS]
+        found = {obligation.id: missing for obligation, missing in self.find_quickly(failed)}
+        asked = failed if few else [o for o in failed if o.unused_assumptions][:_MAX_OWN]
+        asked = [o for o in asked if o.id not in found]
+        proved = Trials(options, pool, len(first), memory)
+        if few:
+            found |= first_hints(asked, proved, self._judge)
+        else:
+            found |= first_hints(asked, proved, self._judge, _MAX_OWN_TRIES)
+        tried = (
+            (o, missing_premises(o, Trials(options, pool, 0.5, memory))) for o in first if o.id not in found
+        )
+        premises = {o.id: f"hint: {missing.advice(o.step)}" for o, missing in tried if missing}
+        left = [o for o in asked if o.id not in found and o.id not in premises] if few else []
+        steps = [(o, left_out_stuttering(o, proved)) for o in left]
+        unused = unused_equations([o for o, stuttering in steps if stuttering is None], proved)
+        return [
+            *(f"hint: {found[o.id].advice(o.step)}" for o in failed if o.id in found),
+            *(f"hint: {stuttering.advice(o.step)}" for o, stuttering in steps if stuttering is not None),
+            *premises.values(),
+            *unused,
+        ]
 
 
 def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:

@@ -33,6 +33,9 @@ STOPPED: Final = "not run: an earlier obligation was not proved"
 class Observer:
     """Receives the events of a run.  This class ignores them; subclasses display them."""
 
+    on_postponed: Callable[[Sequence[Obligation]], None] | None = None
+    """If set, it gets the obligations that the quick passes leave open, before any long pass runs."""
+
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         """Returns a function that is called with each result of the next modules, cached ones included.
 
@@ -77,7 +80,9 @@ def run_project(
                 show(result)
             if options.fail_fast and not halted and not all(r.proved for r in results):
                 halted = STOPPED
-            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known)
+            found, halted = _run(
+                batch, options, show, caches, pool, halted=halted, known=known, observer=observer
+            )
         results += found
         cache_errors: list[Diagnostic] = []
         if caches is not None:
@@ -144,6 +149,7 @@ def _run(
     pool: WorkerPool,
     halted: str,
     known: Callable[[Obligation], Result | None],
+    observer: Observer,
 ) -> tuple[list[Result], str]:
     """The results of the obligations, cached or new, and the reason if the run has stopped."""
     obligations = [o for m in batch for t in m.known for o in t.obligations]
@@ -168,7 +174,13 @@ def _run(
     with usage_problems():
         asked = [o for o in obligations if o.id not in cached]
         outcome = run_obligations(
-            asked, options=options, on_result=show, cache=outcomes, expected=expected, pool=pool
+            asked,
+            options=options,
+            on_result=show,
+            cache=outcomes,
+            expected=expected,
+            pool=pool,
+            on_postponed=observer.on_postponed,
         )
     halted = STOPPED if outcome.stopped else ""
     if outcome.interrupted:

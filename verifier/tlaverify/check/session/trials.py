@@ -29,6 +29,7 @@ class Trials:
         self, options: Options, pool: WorkerPool, share: float, memory: ModuleCache | None = None
     ) -> None:
         self._options, self._pool, self._memory = probing(options), pool, memory
+        self._kind = f"{_CACHE_KIND} {options.budget}"
         self._left = share * options.budget * load_portfolio(options.portfolio).total
 
     def __call__(self, tries: Sequence[Obligation]) -> list[bool]:
@@ -43,11 +44,11 @@ class Trials:
     def _ask(self, tries: Sequence[Obligation]) -> list[list[float]]:
         """Whether each try is proved, and its work in nominal seconds."""
         memory, path = self._memory, Path(tries[0].place.path)
-        known = [None for _ in tries] if memory is None else memory.recall(_CACHE_KIND, path, tries)
+        known = [None for _ in tries] if memory is None else memory.recall(self._kind, path, tries)
         new = [o for o, before in zip(tries, known, strict=True) if not isinstance(before, list)]
         answers = (
             [[r.proved, r.work] for r in run_or_raise(new, self._options, pool=self._pool)] if new else []
         )
         if memory is not None and new:
-            memory.remember(_CACHE_KIND, path, zip(new, answers, strict=True))
+            memory.remember(self._kind, path, zip(new, answers, strict=True))
         return [before if isinstance(before, list) else answers.pop(0) for before in known]

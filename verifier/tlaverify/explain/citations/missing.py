@@ -149,8 +149,7 @@ def first_hints(
 ) -> dict[str, MissingCitations]:
     """Map each obligation's id to the first candidate citation that proves it.
 
-    ``proved`` is called once for all candidates.  A candidate with a step's own assumptions and definitions
-    is minimised by further calls.
+    A candidate with a step's own assumptions and definitions is minimised.
 
     judge  as for ``missing_citations``.
     most   the largest number of candidates for each obligation.
@@ -164,9 +163,8 @@ def first_hints(
         others = _by_name([*near[:few], *(f for f in facts if f not in own)])
         tries += [(obligation, lot) for lot in [*_own_assumption_groups(obligation, own), *others][:most]]
     out: dict[str, MissingCitations] = {}
-    answers = proved([with_additions(o, lot) for o, lot in tries]) if tries else ()
-    for (obligation, lot), ok in zip(tries, answers, strict=True):
-        if ok and obligation.id not in out:
+    for obligation, lot in tries:
+        if obligation.id not in out and proved([with_additions(obligation, lot)])[0]:
             enough = (
                 minimal_additions(obligation, lot, proved)
                 if any(isinstance(a, Symbol) for a in lot[1:])

@@ -55,6 +55,7 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
         super().__init__(settings, console, folded=False)
         self._flags = flags
         self._has_results = False
+        self._display: Progress | None = None
         self._traces: set[str] = set()
         """The traces of the current model that were printed as soon as they were found."""
 
@@ -63,6 +64,16 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
         self._has_results = any(theorem.ids for module in project.modules for theorem in module.theorems)
         self._console.diagnostics(project.diagnostics)
         asked_for(selected_ids(project))
+
+    def watch(self, batch: Sequence[SelectedModule]) -> Progress:
+        self._display = super().watch(batch)
+        return self._display
+
+    def on_hint(self, line: str) -> None:
+        if isinstance(self._display, LiveProgress):
+            self._display.print_above(line)
+        else:
+            self._console.progress(line)
 
     def on_status(self, line: str) -> None:
         self._console.activity(line)

@@ -13,7 +13,7 @@ from tlaverify.solvers.pool import Death, death
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
-from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
+from tlaverify.solvers.schedule.task import SOUGHT, Finished, Report, Started, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.schedule.wire import Sender, pickle_message
 from tlaverify.solvers.schedule.words import record_death, summary
@@ -32,18 +32,22 @@ class Goal:
 
     token  cancels the work on it; the verdict is then ``Unknown``.
     began  called when a worker gets the obligation, in the thread that reads the results.
+    prior  the attempts made already.
+    quick  whether the verdict may be POSTPONED.
     """
 
     obligation: Obligation
     token: Cancellation | None = None
     began: Callable[[], None] | None = None
+    prior: tuple[Attempt, ...] = ()
+    quick: bool = False
 
 
 def run_one(
     obligation: Obligation, prior: tuple[Attempt, ...], plan: Plan | None, workers: Workers
 ) -> Report:
     """Try to prove one obligation with existing workers.  ``prior`` are the attempts made already."""
-    job = ObligationJob(index=0, goal=Goal(obligation), sender=Sender(), plan=plan, prior=prior)
+    job = ObligationJob(index=0, goal=Goal(obligation, prior=prior), sender=Sender(), plan=plan)
     for _ in workers.run([job]):
         pass
     return job.report()
@@ -52,15 +56,13 @@ def run_one(
 class ObligationJob:
     """The pool's job for one obligation.  It keeps the attempts of workers that have died."""
 
-    def __init__(
-        self, index: int, goal: Goal, sender: Sender, plan: Plan | None, prior: tuple[Attempt, ...] = ()
-    ) -> None:
+    def __init__(self, index: int, goal: Goal, sender: Sender, plan: Plan | None) -> None:
         self.index: Final = index
         self._plan: Final = plan
         self._goal: Final = goal
         self._obligation: Final = goal.obligation
         self._sender: Final = sender
-        self._prior: list[Attempt] = [*prior]
+        self._prior: list[Attempt] = [*goal.prior]
         self._current: Attempt | None = None
         self._again: Attempt | None = None
         self._worker = 0
@@ -94,7 +96,7 @@ class ObligationJob:
         self._worker = worker
         try:
             message = self._sender.pack(self._obligation, worker)
-            return pickle_message(Task(message, tuple(self._prior), self._plan))
+            return pickle_message(Task(message, tuple(self._prior), self._plan, self._goal.quick))
         except Exception:
             self._sender.forget(worker)
             raise
@@ -139,5 +141,6 @@ class ObligationJob:
         return True
 
     def _give_up(self, verdict: Verdict) -> None:
+        self._prior = [attempt for attempt in self._prior if attempt != SOUGHT]
         work = sum(cost(a, load_driver(a.solver)) for a in self._prior if a.digest)
         self._report = Report(verdict, tuple(self._prior), 0.0, work=work)

@@ -61,17 +61,27 @@ _CHARS_PER_SECOND: Final = 2_000_000
 _OUT_OF_MEMORY_SECONDS: Final = 4.0
 """An encoding that fills the memory counts like one whose text becomes too long."""
 
+_QUICK_SECONDS: Final = 0.1
+"""Once a query has used up its budget, the next ones probably will.  A pass with more is then a long one."""
+
+POSTPONED: Final = Unknown("postponed")
+"""The answer to a quick task that needs a long pass.  The caller must ask again."""
+SOUGHT: Final = Attempt("no counterexample", "finite")
+"""Among the prior attempts of a task: the quick task has searched for a counterexample already."""
+
 
 @dataclass(frozen=True, slots=True)
 class Task:
     """An obligation for a worker, with the attempts of earlier workers that died.
 
     plan    the settings for this obligation; None: the worker's own.
+    quick   whether to stop before the first long pass.
     """
 
     message: PackedObligation
     prior: tuple[Attempt, ...] = ()
     plan: Plan | None = None
+    quick: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +140,7 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
             return message.answer(progress)
         task = cast(Task, message)
         chosen = tools if task.plan is None else tools.under(task.plan)
-        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()
+        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run(task.quick)
 
     return handle
 
@@ -190,8 +200,9 @@ class PortfolioRun:
         died = any(a.name == HINT for a in self.prior)
         self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
 
-    def run(self) -> Report:
-        self.attempts.extend(a for a in self.prior if a.name != HINT)
+    def run(self, quick: bool = False) -> Report:
+        self.sought = SOUGHT in self.prior
+        self.attempts.extend(a for a in self.prior if a.name != HINT and a != SOUGHT)
         for attempt in self.attempts:
             self._count(attempt)
             if attempt.outcome is None and attempt.note:
@@ -200,6 +211,8 @@ class PortfolioRun:
                     self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
         for step in self.tools.plan.portfolio.passes:
+            if quick and not self.prior and self._is_long(step):
+                return Report(POSTPONED, (SOUGHT,) if self.sought else (), self.encode_seconds)
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
                 self._learn_pass(step, verdict)
@@ -217,6 +230,9 @@ class PortfolioRun:
             work=work,
             hint=hint,
         )
+
+    def _is_long(self, step: Pass) -> bool:
+        return self.sought or (step.budget > _QUICK_SECONDS and any(self.asked.values()))
 
     def _pass(self, step: Pass) -> Verdict | None:
         if step.after_budget and not any(self.asked.values()) and self._has_ordinary_pass():
