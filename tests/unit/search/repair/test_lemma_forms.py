@@ -74,6 +74,11 @@ def test_a_lemma_is_written_for_people_and_for_tlapm(
             r"0 < sent => \E n \in Node : term[n] = 1",
             r'0 < sent => (\E n \in Node : pc[n] = "busy" /\ term[n] = 1)',
         ),
+        (r"\A n \in Node : sent <= term[n] => sent = 0", r'\A n \in Node : pc[n] = "busy" => term[n] < sent'),
+        (
+            r'\A m, n \in Node : pc[m] = "done" => term[n] < 3 + sent',
+            r'\A n \in Node : pc[n] = "busy" => term[n] < 3 + sent',
+        ),
         (r"\A n \in Node : n \in votes => term[n] < sent", None),
         (r"\A n \in Node : term[n] < sent", None),
     ],

@@ -23,7 +23,7 @@ from tlaverify.induction.graph.names import name_lemma, suggest_titles
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.written import WrittenGraph
-from tlaverify.induction.problem.simplify import split_clause
+from tlaverify.induction.problem.simplify import negate, split_clause
 from tlaverify.kernel.binders import exists, forall, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts, substitute
@@ -62,22 +62,29 @@ def find_common_guard(lemmas: Iterable[Term]) -> tuple[Term, Term] | None:
 def add_guard(lemma: Term, domain: Term, guard: Term) -> Term | None:
     """The lemma with the guard on its witness, or in place of conditions that ignore the element."""
     bounds, given, shown = split_clause(lemma)
-    if not given or len(shown) != 1 or {*variables_in(guard, {})} & {*variables_in(lemma, {})}:
+    if not given or len(shown) != 1:
         return None
     (result,) = shown
 
     def list_guards(variables: Iterable[Bound]) -> list[Term]:
         return [substitute(guard, {_ELEMENT: ref(b.symbol)}) for b in variables if b.domain == domain]
 
+    def lacks_guard(formula: Term) -> bool:
+        return set(variables_in(guard, {})).isdisjoint(variables_in(formula, {}))
+
     if isinstance(result, Bind) and result.binder is Binder.EXISTS:
         witnesses, body = open_bind(result)
-        guards = list_guards(witnesses)
+        if not lacks_guard(lemma) or not (guards := list_guards(witnesses)):
+            return None
         result = exists(witnesses, conjunction([*guards, *conjuncts(body)]))
-    elif any(condition.free for condition in given):
-        return None
-    else:
-        given = guards = list_guards(bounds)
-    return forall(bounds, builtin("=>", conjunction(given), result)) if guards else None
+        return forall(bounds, builtin("=>", conjunction(given), result))
+    literals = [result, *map(negate, given)]  # the lemma may be the contrapositive
+    for literal in filter(lacks_guard, literals):
+        own = [bound for bound in bounds if bound.symbol in literal.free]
+        is_alone = all(literal.free.isdisjoint(other.free) for other in literals if other != literal)
+        if is_alone and (guards := list_guards(own)):
+            return forall(own, builtin("=>", conjunction(guards), literal))
+    return None
 
 
 def _try_restating(
