@@ -13,11 +13,23 @@ from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.models.evaluate.show import tabulate
-from tlaverify.models.evaluate.values import ORDER, Boolean, Undefined, Value, to_text
+from tlaverify.models.evaluate.show import is_lazy, tabulate
+from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Undefined, Value, to_text
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
@@ -109,9 +121,31 @@ def choose_constants(
     if only_model and has_initialiser and (unknowns := _find_unknowns(system)):
         return FixedConstants((Instance(system, {}, in_order=True),), is_complete=True, unknowns=unknowns)
     try:
-        return FixedConstants(small_instances(system, _SMALL_SIZE, explores=False)[:1])
+        smaller = system if only_model else _cut_infinite_constants(system)
+        return FixedConstants(small_instances(smaller, _SMALL_SIZE, explores=False)[:1])
     except NotExplored as error:
         return FixedConstants(failure=error.reason)
+
+
+def _cut_infinite_constants(system: TransitionSystem) -> TransitionSystem:
+    r"""Replace each ``ASSUME Rounds = Nat \ {0}`` by a few of its numbers.
+
+    Such an instance violates the real assumptions, so its counterexamples do not count.  It selects premises.
+    """
+
+    def cut(part: Term) -> Term:
+        if not is_builtin(part, "=") or part.args[0] not in map(ref, system.constants):
+            return part
+        constant, whole = part.args
+        if not isinstance(_evaluate_exactly(whole, system, {}), LazySet):
+            return part
+        return builtin("=", constant, builtin("\\cap", builtin("..", Num(0), Num(_SMALL_SIZE)), whole))
+
+    parts = [part for formula in system.assumed for part in all_conjuncts(formula, system.own)]
+    if (smaller := [*map(cut, parts)]) == parts:
+        return system
+    fact = ContextFact(module_assumption(conjunction(smaller), "", system.place), usable=True)
+    return replace(system, assumptions=(fact,))
 
 
 def list_initialised(model: TlcModel) -> list[tuple[tuple[str, Value], ...]]:
@@ -219,7 +253,8 @@ def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iter
     """Yield the extensions of the values to a constant whose range this assumption lists."""
     for constant, members in _list_ranges(part, system):
         is_ready = constant not in values and _list_constants(members, system) <= values.keys()
-        if is_ready and isinstance(listed := _evaluate_exactly(members, system, values), frozenset):
+        listed = _evaluate_exactly(members, system, values) if is_ready else None
+        if isinstance(listed, frozenset) and not is_lazy(listed):
             yield [{**values, constant: value} for value in ORDER.sorted(listed)]
 
 

@@ -8,7 +8,7 @@ from typing import Final
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, ref
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.show import is_lazy, tabulate
 from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Undefined, Value
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -76,7 +76,7 @@ class AssumedConstraints:
                 other = part.args[part.args[0] == ref(symbol)]
                 value = self.value(other, chosen)
                 if value is not None:
-                    return [value]
+                    return [] if is_lazy(value) else [value]  # no instance has an infinite constant
             elif is_builtin(part, "\\in") and part.args[0] == ref(symbol):
                 whole = part.args[1]
                 if is_builtin(whole, "SUBSET") and isinstance(whole, Apply):
