@@ -62,7 +62,7 @@ def guess_domains(system: TransitionSystem, variables: Collection[Symbol]) -> tu
     """``DOMAIN v = S`` for those of the variables that Init makes functions.  This needs no states."""
     definitions, found = system.definitions, []
     for part in all_conjuncts(system.init, definitions):
-        if is_builtin_of(part, ("=", "\\in")) and part.args[0] in map(ref, variables):
+        if is_builtin_of(part, ("=", "\\in")) and part.args[0] in [*map(ref, variables)]:
             value = unfold_head(part.args[1], definitions)
             domain = value.args[0] if is_builtin(value, "[->]") else None
             if isinstance(value, Bind) and value.binder is Binder.FUNCTION and len(value.bounds) == 1:
