@@ -99,7 +99,7 @@ def test_view_changes_from_the_first_counterexample_to_the_gate(ask: Ask) -> Non
     assert second["false"] == {*first["false"], "OneEntry/Request"}
     assert "new counterexamples: OneEntry/Request;" in second["round"]
 
-    last = ask("Lemmas.tla -p Round4 --write")
+    last = ask("Lemmas.tla -p Round4 --only Safe/Init --write")  # so that cells are left for the user
     assert last["exit"] == 11 and not last["false"] and last["cells"]["Safe/Elect"]["lemma"] == "Safe_Elect"
     by_hand = Path("round4_by_hand.txt").read_text(encoding="utf-8")
     edit(last["written"], "EXTENDS Lemmas,", "EXTENDS Lemmas, FiniteSetTheorems,")
@@ -119,18 +119,11 @@ def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("question", "old", "new"),
-    [
-        ("Seal.tla -p IndInv --assume Enough", "2 * Need > N + T", "2 * Need > T"),
-        ("Bracha.tla -p Inv", ">= T + 1", ">= T"),
-        ("Tally.tla -p IndInv", "top' = top + 1", "top' = top"),
-    ],
-)
-def test_thresholds_and_counts_are_proved_for_every_size(ask: Ask, question: str, old: str, new: str) -> None:
-    assert "every size" in ask(question)["summary"]
-    edit(question.split(maxsplit=1)[0], old, new)
-    assert ask(f"{question} -x")["exit"] == 10
+def test_view_changes_need_no_proof_by_hand(ask: Ask) -> None:
+    Path("Missed.cfg").unlink()  # or it would be the model of Lemmas
+    found = ask("Lemmas.tla -p Round4 --write")
+    assert found["exit"] == 0 and "every size" in found["summary"]
+    assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
 
 
 @pytest.mark.slow

@@ -91,6 +91,7 @@ class CellsTask:
     optional  the premises to drop from each unsat core if possible, the first ones first.
     primed    further premises, which hold in the next state.
     cuts_numbers  whether to take only small numbers if the state is cut anyway.
+    withheld  a conjunct that is no premise.  If stuttering preserves it even so, the others imply it.
     """
 
     system: FixedSystem
@@ -100,6 +101,11 @@ class CellsTask:
     optional: tuple[str, ...] = ()
     primed: Mapping[str, Term] = field(default_factory=dict)
     cuts_numbers: bool = False
+    withheld: str = ""
+
+    @property
+    def premises(self) -> dict[str, Term]:
+        return {name: formula for name, formula in self.invariant.items() if name != self.withheld}
 
 
 def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
@@ -216,13 +222,11 @@ class _Encoding:
         assumed = self._system.pick_constants(self.grounder)
         if self._is_initial:
             return SymbolicStep(assumed, {})
-        guard, typed = make_state(self._system, self.grounder, [*task.invariant.values()])
+        guard, typed = make_state(self._system, self.grounder, [*task.premises.values()])
         self._sizes = list(self.grounder.memberships)
         self._untyped = [variable.name for variable in variables if variable not in typed]
         state = {variable: or_undefined(typed.get(variable)) for variable in variables}
-        self._premises = {
-            name: self._ground(formula, state).holds for name, formula in task.invariant.items()
-        }
+        self._premises = {name: self._ground(formula, state).holds for name, formula in task.premises.items()}
         return SymbolicStep(self.grounder.combine.all_of((assumed, guard)), state)
 
     def _require_generated_state(self, before: SymbolicStep) -> None:
@@ -335,7 +339,7 @@ def find_flaw(task: CellsTask, column: ColumnTask, name: str, step: ConfirmedSte
     """Why the evaluator does not take the step for a counterexample to this cell; empty if it does."""
     meaning = task.system.interpret(step.before, step.after, step.witnesses)
     goal = task.invariant[name] if column.number == 0 else builtin("'", task.invariant[name])
-    assumed = [] if column.number == 0 else task.invariant.values()
+    assumed = [] if column.number == 0 else task.premises.values()
     for formula in (column.formula, builtin("~", goal), *assumed, *task.system.assumed):
         if (value := evaluate_claim(task.system.rename(formula), meaning)) is not True:
             return value.reason if isinstance(value, Undefined) else "it needs another choice or witness"

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import chain
 from textwrap import shorten
 from typing import Final
 
 from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -32,6 +35,7 @@ from tlaverify.models.evaluate.show import is_lazy, tabulate
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Undefined, Value, to_text
 from tlaverify.models.modelcheck.model import TlcModel
 from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.initialisers import read_initialiser
@@ -45,6 +49,8 @@ _MAX_VALUATIONS: Final = 16
 _MAX_CANDIDATES: Final = 1_000
 _SMALL_SIZE: Final = 3
 """Three is the least size at which a majority is neither one process nor all of them."""
+_MAX_PROCESSES: Final = 7
+"""Enough for a fault with ``N > 5 * T``, with an even and an odd N."""
 _WITHOUT_CHOICES: Final = {"Naturals", "Integers", "FiniteSets", "Sequences"}
 """The library modules whose operators the evaluator computes without choosing."""
 
@@ -127,6 +133,30 @@ def choose_constants(
         return FixedConstants(failure=error.reason)
 
 
+def list_threshold_instances(system: TransitionSystem) -> Iterator[Instance]:
+    """Instances with ever more processes.  A threshold that is too low may show only for some remainders."""
+    texts = [system.next, *system.assumed]
+    terms = (part for whole in reached(texts, system.own) for part in subterms(whole))
+    tests = [t for t in terms if is_builtin_of(t, ("=", "<", "<=")) and any(list_counted_sets(t, system.own))]
+    varied = _list_constants(conjunction(tests), system)
+    if isinstance(system, SystemWithExamples):  # a model without faults is no example here
+        system = replace(system, examples={c: v for c, v in system.examples.items() if c not in varied})
+    seen = []
+    for size in range(2, _MAX_PROCESSES + 1) if varied else ():
+        with suppress(NotExplored):
+            sizes = dict.fromkeys(varied, size)
+            (largest,) = small_instances(system, 2, sizes=sizes, explores=False)
+            # The most faults are the worst case, but so is the least threshold that the ASSUMEs allow.
+            numbers = [
+                c for c in system.constants if c in varied and isinstance(largest.constants.get(c), int)
+            ]
+            others = (small_instances(system, 2, sizes=sizes | {c: 1}, explores=False)[0] for c in numbers)
+            for instance in chain([largest], others):
+                if instance.constants not in seen:
+                    seen.append(instance.constants)
+                    yield instance
+
+
 def _cut_infinite_constants(system: TransitionSystem) -> TransitionSystem:
     r"""Replace each ``ASSUME Rounds = Nat \ {0}`` by a few of its numbers.
 
@@ -134,7 +164,7 @@ def _cut_infinite_constants(system: TransitionSystem) -> TransitionSystem:
     """
 
     def cut(part: Term) -> Term:
-        if not is_builtin(part, "=") or part.args[0] not in map(ref, system.constants):
+        if not is_builtin(part, "=") or part.args[0] not in set(map(ref, system.constants)):
             return part
         constant, whole = part.args
         if not isinstance(_evaluate_exactly(whole, system, {}), LazySet):

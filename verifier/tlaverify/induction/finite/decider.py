@@ -79,11 +79,12 @@ class CellDecider:
         cuts_numbers: bool = False,
         optional: Sequence[str] = (),
         primed: Mapping[str, Term] | None = None,
+        withheld: str = "",
     ) -> None:
         """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
 
         is_brief  whether to leave out the cells that are hard.
-        cuts_numbers, optional, primed  as in ``CellsTask``.
+        cuts_numbers, optional, primed, withheld  as in ``CellsTask``.
         """
         systems = self._fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
@@ -100,6 +101,7 @@ class CellDecider:
                 optional=tuple(optional),
                 primed=primed or {},
                 cuts_numbers=cuts_numbers,
+                withheld=withheld,
             )
             for batch in self._split(keys, is_brief)
             for s in systems

@@ -183,6 +183,18 @@ class ProofGraph(ConjunctGraph[GraphRow]):
     def list_open_cells(self) -> list[CellKey]:
         return [key for key in self.plans if self.find_proved_plan(key) is None]
 
+    def list_finished(self, key: CellKey) -> list[str]:
+        """The rows that the cell may assume in the next state: they are proved for its action without it."""
+        dependent = [key.conjunct]
+        for name in dependent:  # grows during the iteration
+            dependent += {
+                k.conjunct: None
+                for k in self.proved
+                if name in self.plans[k].primed and k.conjunct not in dependent
+            }
+        proved = (name for name in self.rows if self.find_proved_plan(CellKey(name, key.column)))
+        return [name for name in proved if name not in dependent and key.column != INIT]
+
     def find_inductive_subset(self) -> list[str]:
         """The largest set of rows whose cells are all proved from premises within the set."""
 

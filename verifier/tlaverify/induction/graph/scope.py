@@ -152,7 +152,7 @@ class ProofScope:
         self.outline.above[name] = ModuleUnit("THEOREM", name, statement, proof)
         return name
 
-    def _add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
+    def add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
         for unit in units:
             self.outline.above[unit.identifier] = unit
             self.outline.libraries[unit.identifier] = libraries
@@ -201,7 +201,7 @@ class ProofScope:
 
     def _add_selections(self) -> list[str]:
         general, own = write_selection_units(self._system, self._formulas, self.taken, self.print_line)
-        self._add_units((*general, *own), "Naturals", "Sequences")
+        self.add_units((*general, *own), "Naturals", "Sequences")
         return [unit.name for unit in own]
 
     def _add_equation(self, helper: Symbol) -> str:
@@ -217,7 +217,7 @@ class ProofScope:
         by_site = self._operators.find(self._problem, terms)
         found = list(filter(None, by_site.values()))
         for facts in found:
-            self._add_units(facts.units, *facts.extends)
+            self.add_units(facts.units, *facts.extends)
         needed = {
             site.term.op for site, facts in by_site.items() if not facts and isinstance(site.term, Apply)
         }
@@ -282,7 +282,10 @@ class ProofScope:
 
     def list_definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
-        used = dict.fromkeys(s for term in terms for s in _list_symbols(term, self._system))
+        return self.name_definitions(dict.fromkeys(s for t in terms for s in _list_symbols(t, self._system)))
+
+    def name_definitions(self, used: Iterable[Symbol]) -> tuple[str, ...]:
+        """The names of those symbols that a step expands."""
         own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
         return self.name_symbols(s for s in own if s not in self._outsiders)
 

@@ -2,11 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Final
 
 from tlaverify.induction.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
@@ -38,3 +54,47 @@ def is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> 
     if is_builtin(whole, "\\cup"):
         return all(is_finite(part, finite, structure) for part in whole.args)
     return sort in finite or whole in finite or is_builtin_of(whole, ("..", "{}"))
+
+
+def list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
+    """Statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
+    if isinstance(shown, Bind) and shown.binder is Binder.MAP:
+        domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
+        if len(domains) == 1:
+            return (finite(domains[0]),)
+        return _state_image(wanted, domains, partial(instantiate, shown), finite)
+    if not isinstance(shown, Apply):
+        return ()
+    if is_builtin(shown, "RECSET"):
+        fields, domains = shown.args[::2], shown.args[1::2]
+        return _state_image(
+            wanted,
+            domains,
+            lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
+            finite,
+        )
+    if is_builtin(shown, "UNION"):
+        (family,) = shown.args
+        one = fresh("T")
+        return finite(family), bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
+    if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
+        return tuple(map(finite, shown.args))
+    return ()
+
+
+def _state_image(
+    wanted: Term,
+    domains: Sequence[Term],
+    value: Callable[[Sequence[Term]], Term],
+    finite: Callable[[Term], Term],
+) -> tuple[Term, ...]:
+    """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""
+    if len(domains) == 1:
+        one = fresh("x")
+        return finite(domains[0]), builtin(
+            "=", wanted, bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
+        )
+    product, tuples = builtin("\\X", *domains), fresh("t")
+    elements = [builtin("APPLY", ref(tuples), Num(n)) for n in range(1, len(domains) + 1)]
+    image = bind(Binder.MAP, (Bound(tuples, product),), value(elements))
+    return finite(product), builtin("=", wanted, image)

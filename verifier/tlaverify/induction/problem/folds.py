@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import product
 from typing import Final, Literal, TypeAlias
 
@@ -114,17 +114,16 @@ def find_folds(texts: Iterable[Term], system: TransitionSystem) -> list[tuple[Si
 
 @lru_cache(64)  # each trial proof asks for the same actions and conjuncts
 def _find_folds(texts: tuple[Term, ...], system: TransitionSystem) -> list[tuple[Site, FoldCall]]:
-    def read(term: Term) -> FoldCall | None:
-        if (
-            isinstance(term, Apply)
-            and term.args
-            and term.op in system.definitions
-            and _is_recursive(term, system)
-        ):
-            return _read_fold(term, system.definitions)
-        return None
-
+    read = partial(read_fold, system=system)
     return [(site, fold) for site in find_sites(texts, system.definitions, read) if (fold := read(site.term))]
+
+
+def read_fold(term: Term, system: TransitionSystem) -> FoldCall | None:
+    """The term as a fold, if it is the call of one."""
+    is_call = isinstance(term, Apply) and term.args and term.op in system.definitions
+    if isinstance(term, Apply) and is_call and _is_recursive(term, system):
+        return _read_fold(term, system.definitions)
+    return None
 
 
 @lru_cache(512)

@@ -42,7 +42,7 @@ def find_sites(
             return
         seen.add(term)
         if wanted := is_wanted(term):
-            yield Site(term, _select_needed(scope, term))
+            yield Site(term, select_needed(scope, term))
         if isinstance(term, Bind):
             bounds, body = open_bind(term)
             for domain in filter(None, (bound.domain for bound in bounds)):
@@ -66,7 +66,8 @@ def find_sites(
     return list(found.values())
 
 
-def _select_needed(scope: Sequence[Bound], term: Term) -> tuple[Bound, ...]:
+def select_needed(scope: Sequence[Bound], term: Term) -> tuple[Bound, ...]:
+    """The variables of the scope that the term or their domains mention."""
     free, needed = set(term.free), list[Bound]()
     for bound in reversed(scope):
         if bound.symbol in free:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
-from tlaverify.induction.finite.constants import choose_constants
+from tlaverify.induction.finite.constants import FixedConstants, choose_constants, list_threshold_instances
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.finite.problem import list_tlc_operators
 from tlaverify.induction.graph.cells import CellKey
@@ -83,6 +83,26 @@ class FixedCells:
         if not self.decider.is_decisive:
             bounded = [key for key in keys if key in self.answers and self.answers[key].bounds]
             self.decider.decide(self.invariant, bounded, self._record, is_brief=True)
+
+    def refute_with_other_thresholds(self, keys: Sequence[CellKey]) -> None:
+        """Look for counterexamples with more processes, until one is found or the cells get too hard."""
+        for instance in list_threshold_instances(self.decider.system) if keys else ():
+            found: dict[CellKey, CellDecision] = {}
+            decider = replace(self.decider, constants=FixedConstants((instance,)))
+            decider.decide(self.invariant, keys, found.__setitem__, is_brief=True, cuts_numbers=True)
+            for key in (key for key in keys if key in found and found[key].meaning is not None):
+                self._record(key, found[key])
+            if self.refuted or not found:
+                return
+
+    def find_implying(self, name: str, others: Sequence[str]) -> Sequence[str]:
+        """Those of the others that imply the conjunct in one state; all if undecided, and none if refuted."""
+        key, found = CellKey(name, len(self.decider.system.actions) + 1), dict[CellKey, CellDecision]()
+        invariant = {row: self.invariant[row] for row in (*others, name)}
+        self.decider.decide(
+            invariant, [key], found.__setitem__, is_brief=True, cuts_numbers=True, withheld=name
+        )
+        return found[key].answer.premises if found else others
 
     def replay(self, key: CellKey, step: ConfirmedStep) -> None:
         if decision := self.decider.replay(self.invariant, key, step):

@@ -59,22 +59,32 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
     # The user's theorems have the ideas that solvers lack.
     Sweep("theorems", PremiseSearch.cite_theorems),
+    # A core that was found within bounds may lack a premise, for example if no number can grow.
+    Sweep("small-cores", PremiseSearch.refine_small_cores, only_large=True),
+    # A conjunct that others imply needs one proof, and none for each action.
+    Sweep("one-state", PremiseSearch.derive_in_one_state),
+    # Counts, sums and queues are easy once a proof has named its processes, and chosen instances for them.
+    Sweep("ground", PremiseSearch.instantiate_at_constants),
+    # An action changes little, so most cases need only the goal itself.
+    Sweep("ground-cases", PremiseSearch.split_into_cases),
     # A large circuit takes seconds, but less than the attempts below.
     Sweep("hard-cells", PremiseSearch.decide_hard_cells),
     # The next lemma may make a hard proof easy, so a counterexample ends the work on the true cells.
     Sweep("skip-unrefuted", PremiseSearch.skip_unrefuted),
     # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
     Sweep("counting-rows", PremiseSearch.derive_counting_rows, only_large=True),
-    # A count that changes by one is easy once its set has no bound variable.
-    Sweep("pointwise", PremiseSearch.prove_pointwise),
-    # Guards that count votes need to know which sets are larger, and which intersect.
-    Sweep("thresholds", PremiseSearch.cite_thresholds),
+    # An argument about quorums follows a chain of messages, whose numbers no trigger matches.
+    Sweep("ground-matching", PremiseSearch.keep_quantifiers),
+    # The conjuncts that are proved for an action by now may be assumed after it.
+    Sweep("next-state", PremiseSearch.assume_next_state),
     # A cell that holds for the constants is probably true, and a large table has slow scopes.
     Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
     Sweep("first-scope", PremiseSearch.refine_in_first_scope),
     # A cell that is still open may need an empty set, or a third element or number.
     Sweep("smallest-scopes", PremiseSearch.refine_in_smallest_scopes),
+    # A threshold that is too low may still suffice for the model's number of processes.
+    Sweep("other-thresholds", PremiseSearch.refute_with_other_thresholds),
     # The user has a counterexample to read, and all that follows is costly.
     Sweep("skip-costly", PremiseSearch.skip_after_counterexample),
     # If the typed encoding gives up at once, the untyped one is quick, too.
@@ -120,6 +130,7 @@ def decide_cells(cells: PremiseSearch) -> None:
         elif not isinstance(following, Rung):
             # A sweep may have changed a plan, so this begins at the lowest rung.  It repeats no attempt.
             cells.prove_open(row.depth)
+        cells.prove_waiting()
 
 
 def make_cell_prover(trials: CellTrials) -> CellProver:

@@ -10,9 +10,9 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property, partial
+from functools import cached_property
 from itertools import chain
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.engine.turns import get_seconds_spent
@@ -26,18 +26,21 @@ from tlaverify.induction.problem.families import guess_family_facts, guess_famil
 from tlaverify.induction.table.counterexamples import Scopes
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
-from tlaverify.induction.table.pointwise import list_pointwise_plans
 from tlaverify.induction.table.rounds import Round
-from tlaverify.induction.table.thresholds import ThresholdTheorems
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 
+if TYPE_CHECKING:
+    from tlaverify.induction.table.ground.search import GroundSearch
+
 _FEW_CELLS: Final = 36
 """So many cells take less than a second.  Each shows which conjuncts it needs, and survives more edits."""
 _FEW_PREMISES: Final = 5
 """A cell that needs more conjuncts is slow to decide, and seldom has a proof without a lemma."""
+_MAX_GROUND_FAILURES: Final = 12
+"""Each takes a few seconds.  After so many in a row, the other cells probably need another kind of proof."""
 _WASTE_PER_ROW: Final = 2.0
 _MAX_WASTE: Final = 8.0
 """The nominal seconds for failures in one of the ladder's costly rows, and in all of them."""
@@ -68,6 +71,7 @@ class PremiseSearch:
     def __post_init__(self) -> None:
         self._graph, self._search = self.builder.graph, self.fixed.search
         self._wasted: float | None = None  # None while the attempts are cheap
+        self._waiting: list[CellKey] = []
         self._all = tuple(self._graph.rows)
         self._columns = range(self._graph.stuttering_column + 1)
         self._graph.plans.update({CellKey(name, i): CellPlan() for name in self._all for i in self._columns})
@@ -194,15 +198,45 @@ class PremiseSearch:
         if not self.fixed.refuted:
             self._try_in_turn(self.theorems.list_plans, self.list_open())
 
-    def prove_pointwise(self) -> None:
-        self._try_rationed(partial(list_pointwise_plans, self.builder))
+    @cached_property
+    def _ground(self) -> GroundSearch:
+        from tlaverify.induction.table.ground.search import GroundSearch  # imported late: few tables need it
 
-    def cite_thresholds(self) -> None:
-        self._try_rationed(ThresholdTheorems(self.builder, self.prover).list_plans)
+        return GroundSearch(self.builder, self.prover.trials, self.fixed, self.typed)
 
-    def _try_rationed(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
-        for batch in self._ration():
-            self._try_in_turn(suggest, filter(self.fixed.is_unrefuted, batch))
+    def derive_in_one_state(self) -> None:
+        if not self.options.only:
+            self._try_ground(self._ground.derive_in_one_state)
+            rows = set(filter(self._ground.is_consequence, self._all))
+            self._waiting += [key for key in self.list_open() if key.conjunct in rows and key.column != INIT]
+
+    def prove_waiting(self) -> None:
+        """Prove the cells of the conjuncts that others imply, for each action that preserves those."""
+        for key in reversed(self._waiting):  # an earlier consequence may rest on a later one
+            if key not in self._graph.proved:
+                self._try_in_turn(self._ground.derive_in_one_state, [key])
+
+    def instantiate_at_constants(self) -> None:
+        self._try_ground(self._ground.instantiate_at_constants)
+
+    def split_into_cases(self) -> None:
+        self._try_ground(self._ground.split_into_cases)
+
+    def keep_quantifiers(self) -> None:
+        self._try_ground(self._ground.keep_quantifiers)
+
+    def assume_next_state(self) -> None:
+        self._try_ground(self._ground.assume_next_state)
+
+    def _try_ground(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
+        """Begin with the cells that have few premises, and stop after a series of failures."""
+        self._skip_answered()
+        failures, limit = 0, _MAX_GROUND_FAILURES * self.prover.trials.prover.options.budget
+        for key in sorted(self.list_open(), key=lambda key: len(self._graph.plans[key].premises)):
+            if self.fixed.refuted or failures >= limit:
+                return
+            self._try_in_turn(suggest, [key])
+            failures = 0 if key in self._graph.proved else failures + 1
 
     def _try_in_turn(self, suggest: Callable[[CellKey], Iterable[CellPlan]], keys: Iterable[CellKey]) -> None:
         """Each cell may rest on those that were proved before it."""
@@ -215,6 +249,15 @@ class PremiseSearch:
     def prove_plainly(self) -> None:
         if not self.fixed.refuted and not self._has_cores and not self._do_conjuncts_mislead():
             self.prove_from_all_conjuncts()
+
+    def refine_small_cores(self) -> None:
+        self._skip_answered()
+        plans, failures = self._graph.plans, self._graph.failures
+        for key in filter(self.fixed.is_unrefuted, self.list_open()):
+            is_small = len(plans[key].premises) <= _FEW_PREMISES and not failures[key].is_cut_short
+            if is_small and self.fixed.answers[key].bounds and not self.fixed.refuted:
+                plans[key] = self._suggest(key, self._refute(key, plans[key].premises, Scopes.FIRST))
+                self._prove(Depth.GLANCE, [key])
 
     def refine_in_first_scope(self) -> None:
         self._refine_premises(Scopes.FIRST)
@@ -238,6 +281,10 @@ class PremiseSearch:
         self.fixed.decide_for_all_numbers(keys)
         self.skip_after_counterexample()
 
+    def refute_with_other_thresholds(self) -> None:
+        if not self.fixed.refuted and not self.fixed.decider.is_decisive:
+            self.fixed.refute_with_other_thresholds(self.list_open())
+
     def refute_in_all_scopes(self) -> None:
         for key in chain.from_iterable(self._ration()):
             self._refute(key, self._list_premises(key, self._all), Scopes.ALL)
@@ -250,7 +297,7 @@ class PremiseSearch:
                 self.prover.search_cell(self.builder, key, self.options.prove_steps)
 
     def list_open(self) -> list[CellKey]:
-        done = self.skipped.union(self.fixed.refuted)
+        done = self.skipped.union(self.fixed.refuted, self._waiting)
         return [key for key in self.keys if key not in done and not self._graph.find_proved_plan(key)]
 
     def _prove(self, depth: Depth, keys: Iterable[CellKey]) -> None:

@@ -28,7 +28,7 @@ def write_sum_facts(writer: FactWriter, fold: FoldCall, summand: Term) -> Operat
     text, names = _HEAD + read_template(f"sum_over_{fold.over}"), writer.names
     scope = ", ".join(writer.print(ref(bound.symbol)) for bound in writer.site.scope)
     if scope:
-        text = re.sub(rf"\b({'|'.join(_OPERATORS)})\(", r"\1(SCOPE, ", text).replace("Range", "Range(SCOPE)")
+        text = add_scope(text).replace("Range", "Range(SCOPE)")
     words = {
         "SCOPE": scope,
         "CALL": writer.print(fold.apply_to(writer.refer("T"))),
@@ -38,7 +38,7 @@ def write_sum_facts(writer: FactWriter, fold: FoldCall, summand: Term) -> Operat
     }
     return OperatorFacts(
         writer.site,
-        units=tuple(_quantify(unit, scope) for unit in template_units(text, names | words)),
+        units=tuple(quantify_theorem(unit, scope) for unit in template_units(text, names | words)),
         value=names["Value"],
         change=names["Change"],
         definitions=(*(names[name] for name in (*_OPERATORS, "Range")), *writer.list_definitions([summand])),
@@ -47,7 +47,13 @@ def write_sum_facts(writer: FactWriter, fold: FoldCall, summand: Term) -> Operat
     )
 
 
-def _quantify(unit: ModuleUnit, scope: str) -> ModuleUnit:
+def add_scope(text: str) -> str:
+    """Give the operators of a text about sums the parameters SCOPE."""
+    return re.sub(rf"\b({'|'.join(_OPERATORS)})\(", r"\1(SCOPE, ", text)
+
+
+def quantify_theorem(unit: ModuleUnit, scope: str) -> ModuleUnit:
+    """State a theorem for all values of the variables in ``scope``."""
     if not scope or not isinstance(unit.proof, StepsProof):
         return unit
     statement = f"\\A {scope} :\n{unit.statement}".replace("\n", "\n  ")

@@ -112,7 +112,7 @@ class UserTheorems:
 
     def list_plans(self, key: CellKey) -> Iterator[CellPlan]:
         """Plans that add theorems to the cell's own plan."""
-        plan, finished = self._graph.plans[key], self._list_finished(key)
+        plan, finished = self._graph.plans[key], self._graph.list_finished(key)
         words = self._list_words(self._builder.list_terms(key, plan))
         shared = {
             t: len(words & self._list_words([t.rest]))
@@ -135,18 +135,6 @@ class UserTheorems:
             yield self._cite(key, plan, [*of_state, *others], in_next)
         for theorem in near:
             yield self._cite(key, plan, [theorem], [theorem] if theorem in in_next else [])
-
-    def _list_finished(self, key: CellKey) -> list[str]:
-        """The rows that the cell may assume in the next state: they are proved for its action without it."""
-        graph, dependent = self._graph, [key.conjunct]
-        for name in dependent:  # grows during the iteration
-            dependent += {
-                k.conjunct: None
-                for k in graph.proved
-                if name in graph.plans[k].primed and k.conjunct not in dependent
-            }
-        proved = (name for name in graph.rows if graph.find_proved_plan(CellKey(name, key.column)))
-        return [name for name in proved if name not in dependent and key.column != INIT]
 
     def _choose_premises(
         self, key: CellKey, finished: Sequence[str], now: Sequence[_Theorem], after: Sequence[_Theorem]

@@ -9,28 +9,14 @@ After:  both sides of the union are finite. For the first, ``S \\X T`` is finite
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from functools import partial
+from collections.abc import Iterator
 from itertools import combinations, islice
 from typing import Final
 
 from tlaverify.check.proofs.draft import StepsProof
-from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.induction.problem.finiteness import list_finiteness_premises
 from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Num,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
@@ -68,55 +54,11 @@ def prove_finiteness(problem: Subgoal) -> Iterator[StepsProof]:
             break
     operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
     if operator is not None:
-        steps = _list_finiteness_premises(
+        steps = list_finiteness_premises(
             unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,))
         )
         if steps:
             yield add_qed(*(problem.write_step(n, t) for n, t in enumerate(steps, 1)))
-
-
-def _list_finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
-    """Yield statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
-    if isinstance(shown, Bind) and shown.binder is Binder.MAP:
-        domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
-        if len(domains) == 1:
-            return (finite(domains[0]),)
-        return _state_image(wanted, domains, partial(instantiate, shown), finite)
-    if not isinstance(shown, Apply):
-        return ()
-    if is_builtin(shown, "RECSET"):
-        fields, domains = shown.args[::2], shown.args[1::2]
-        return _state_image(
-            wanted,
-            domains,
-            lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
-            finite,
-        )
-    if is_builtin(shown, "UNION"):
-        (family,) = shown.args
-        one = fresh("T")
-        return finite(family), bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
-    if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
-        return tuple(map(finite, shown.args))
-    return ()
-
-
-def _state_image(
-    wanted: Term,
-    domains: Sequence[Term],
-    value: Callable[[Sequence[Term]], Term],
-    finite: Callable[[Term], Term],
-) -> tuple[Term, ...]:
-    """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""
-    if len(domains) == 1:
-        one = fresh("x")
-        return finite(domains[0]), builtin(
-            "=", wanted, bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
-        )
-    product, tuples = builtin("\\X", *domains), fresh("t")
-    elements = [builtin("APPLY", ref(tuples), Num(n)) for n in range(1, len(domains) + 1)]
-    image = bind(Binder.MAP, (Bound(tuples, product),), value(elements))
-    return finite(product), builtin("=", wanted, image)
 
 
 def match_finite_set(term: Term, definitions: Definitions) -> Term | None:

@@ -1,0 +1,217 @@
+"""The definitions and lemmas that ground proofs add to the module of a table."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterable, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, Draft, leaves, replaced
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.graph.attempts import LONGER, UNTYPED
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import CellPlan
+from tlaverify.induction.graph.minimise import find_needed_assumptions
+from tlaverify.induction.graph.trials import CellTrials, is_cut_short, list_obligations
+from tlaverify.induction.graph.writer import write_fact
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Bound,
+    Kind,
+    Lambda,
+    Let,
+    Symbol,
+    Term,
+    free_name,
+    is_builtin,
+    ref,
+)
+from tlaverify.language.semantics.clashes import COPY
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.recursion.facts import is_recursive_function
+from tlaverify.solvers.schedule.result import Result
+
+_SCOPE: Final = "ground"
+_AXIOMATISED: Final = ("FiniteSets", "Sequences")
+BRIEF_EFFORTS: Final = (FIRST_PASSES, UNTYPED, LONGER)
+"""For the steps that only restate a formula, or apply a lemma."""
+
+
+class Notation:
+    """Declares names, prints terms with them, and checks lemmas.
+
+    operators  the bodies of the added definitions.
+    """
+
+    def __init__(self, builder: CellBuilder, trials: CellTrials) -> None:
+        self.builder: Final = builder
+        self.system: Final = builder.problem.system
+        self.operators: Final[dict[Symbol, Lambda]] = {}
+        # A switch such as ``Lossy = FALSE`` would narrow the theorem.
+        self._assumptions: Final = frozenset(f for f in builder.scope.optional if not is_builtin(f, "="))
+        self._scope, self._trials = builder.scope, trials
+        self._needed: Final[set[Term]] = set()
+        self._symbols: Final[dict[Term, Symbol]] = {}
+        self._proved: Final[dict[str, bool]] = {}
+        system, rows = self.system, (row.formula for row in builder.graph.rows.values())
+        texts = reached([system.init, system.next, *system.assumed, *rows], system.definitions)
+        binders = (term for text in texts for term in subterms(text) if isinstance(term, Bind))
+        self._bound: Final = {bound.symbol.name for term in binders for bound in term.bounds}
+
+    def take_name(self, preferred: str) -> str:
+        name = self.pick_name(re.sub(r"\W", "", preferred))
+        self._scope.taken.add(name)
+        return name
+
+    def pick_name(self, preferred: str, others: Container[str] = ()) -> str:
+        """A name that neither the module nor one of its binders has."""
+        groups = (self._scope.taken, self.builder.outline.above, self._bound, others)
+        return free_name(preferred, lambda name: any(name in group for group in groups), first=2)
+
+    def declare(self, name: str, arity: int) -> Symbol:
+        """The symbol for a name that the proof module defines."""
+        return Symbol(name, Kind.CONSTANT, arity, scope=_SCOPE)
+
+    def define(self, preferred: str, operator: Lambda) -> Symbol:
+        """Add a definition, unless there is an equal one."""
+        if (key := canonical(operator)) not in self._symbols:
+            symbol = self._symbols[key] = self.declare(self.take_name(preferred), len(operator.params))
+            self.operators[symbol] = operator
+            params = self.make_parameters(symbol.arity)
+            body = self._scope.print_block(beta(operator, params))
+            self.add_units([ModuleUnit("", self.print(Apply(symbol, params)), body)])
+        return self._symbols[key]
+
+    def make_parameters(self, count: int, stem: str = "arg") -> tuple[Apply, ...]:
+        return tuple(ref(placeholder(self.pick_name(f"{stem}{n}"))) for n in range(1, count + 1))
+
+    def add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
+        self._scope.add_units(units, *libraries)
+
+    def add_lemma(self, preferred: str, statement: str, proof: Draft, *libraries: str) -> str:
+        name = self.take_name(preferred)
+        self.add_units([ModuleUnit("LEMMA", name, statement, proof)], *libraries)
+        return name
+
+    def print(self, term: Term) -> str:
+        return self._scope.print_line(term)
+
+    def print_new(self, bound: Bound) -> str:
+        name = f"NEW {bound.symbol.name}"
+        return rf"{name} \in {self.print(bound.domain)}" if bound.domain else name
+
+    def expand_call(self, term: Term) -> Term | None:
+        """The body of a call or a LET.  None for all else, and for what a proof cannot or need not unfold."""
+        if isinstance(term, Let):
+            return None if isinstance(body := unfold_head(term, {}), Let) else body
+        if not isinstance(term, Apply) or len(term.args) != term.op.arity:
+            return None
+        if term.op in self.operators:
+            return beta(self.operators[term.op], term.args)
+        definition = self.system.definitions.get(term.op)
+        if definition is None or definition.recursive or not self._scope.name_symbols([term.op]):
+            return None
+        if term.op.scope in _AXIOMATISED or any(map(is_recursive_function, subterms(definition.body))):
+            return None
+        return expand_call(definition, term.args)
+
+    def unfold(self, term: Term) -> Term:
+        while (body := self.expand_call(term)) is not None:
+            term = body
+        return term
+
+    def list_symbols(self, terms: Iterable[Term], folded: Container[Symbol] = ()) -> list[Symbol]:
+        """The symbols in the terms and in their definitions, without the folded ones."""
+        texts, found = list(terms), dict[Symbol, None]()
+        for text in texts:  # grows during the iteration
+            for symbol in symbols_in(text):
+                if symbol not in found and symbol not in folded:
+                    found[symbol] = None
+                    if symbol in self.operators:
+                        texts.append(self.operators[symbol])
+                    elif symbol in self.system.definitions and symbol.scope not in _AXIOMATISED:
+                        texts.append(self.system.definitions[symbol].body)
+        return list(found)
+
+    def is_constant(self, term: Term) -> bool:
+        return not term.free and all(symbol.kind is not Kind.VARIABLE for symbol in self.list_symbols([term]))
+
+    def list_definitions(self, terms: Iterable[Term], folded: Container[Symbol] = ()) -> tuple[str, ...]:
+        symbols = self.list_symbols(terms, folded)
+        added = (symbol.name for symbol in symbols if symbol in self.operators)
+        return (*added, *self._scope.name_definitions(symbols))
+
+    def cite_assumptions(self, terms: Sequence[Term], folded: Container[Symbol] = ()) -> ByProof:
+        """A proof from the ASSUMEs and the definitions of the terms."""
+        plan = CellPlan(assumptions=self._assumptions, expanded=True)
+        definitions = self.list_definitions([*terms, *self.system.assumed], folded)
+        return self._scope.cite(plan, (), definitions, is_action=False)
+
+    def read_lemma(self, name: str) -> list[Obligation]:
+        """The obligations of one lemma; none if its text has an error."""
+        module = write_fact(self.builder.graph, self.builder.outline, name)
+        units = (unit if unit.name == name else replace(unit, proof=None) for unit in module.units)
+        snapshot = self._trials.read(replace(module, units=tuple(units)).text())
+        if snapshot.diagnostics:
+            return []
+        return [o for o in list_obligations(snapshot) if o.step.split("!")[1] == name]
+
+    def check(
+        self, obligation: Obligation, efforts: Sequence[Effort] = BRIEF_EFFORTS
+    ) -> tuple[Result, Effort]:
+        """The result of the first effort that proves the obligation, or else of the last."""
+        effort, *others = efforts
+        result = self._trials.check([obligation], effort)[0]
+        is_slow = is_cut_short(result)
+        for other in others:
+            # More resources help only a solver that has used up its own, and the untyped encoding is slower.
+            if not result.proved and is_slow != (other.encodings == UNTYPED.encodings):
+                result, effort = self._trials.check([obligation], other)[0], other
+        return result, effort
+
+    def drop_assumptions(self, proof: ByProof, obligation: Obligation, effort: Effort) -> ByProof:
+        """Cite only those assumptions from the TLC model that this step or a proved cell needs."""
+        graph, optional = self.builder.graph, self._scope.optional
+        used = self._needed.union(*(graph.plans[key].assumptions for key in graph.proved))
+        if not (new := [f for f, name in optional.items() if name in proof.facts and f not in used]):
+            return proof
+        self._needed.update(find_needed_assumptions(obligation, new, effort, self._trials))
+        idle = {optional[formula] for formula in new if formula not in self._needed}
+        return replace(proof, facts=tuple(fact for fact in proof.facts if fact not in idle))
+
+    def list_assumptions(self, lemma: str) -> frozenset[Term]:
+        """Those from the TLC model on which the lemma rests."""
+        used = {unit.name for unit in write_fact(self.builder.graph, self.builder.outline, lemma).units}
+        return frozenset(formula for formula, name in self._scope.optional.items() if name in used)
+
+    def is_proved(self, lemma: str) -> bool:
+        """Whether the lemma follows from those that it cites.  Its steps then lose their idle assumptions."""
+        if lemma not in self._proved:
+            self._proved[lemma] = self._prove(lemma)
+        return self._proved[lemma]
+
+    def _prove(self, lemma: str) -> bool:
+        outline, obligations = self.builder.outline, self.read_lemma(lemma)
+        unit, top = outline.above[lemma], f"{outline.name}!{lemma}"
+        assert unit.proof is not None
+        proofs = dict(leaves(unit.proof, top))
+        for obligation in obligations:
+            result, effort = self.check(obligation)
+            if not result.proved:
+                return False
+            if isinstance(leaf := proofs.get(obligation.step), ByProof):
+                proofs[obligation.step] = self.drop_assumptions(leaf, obligation, effort)
+        outline.above[lemma] = replace(unit, proof=replaced(unit.proof, proofs, top))
+        return bool(obligations)
+
+
+def find_module_name(symbol: Symbol) -> str:
+    """The scope of a symbol also says if the user's file has replaced a module of the library."""
+    return symbol.scope.removesuffix(COPY)

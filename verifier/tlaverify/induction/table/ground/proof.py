@@ -1,0 +1,226 @@
+r"""Build the lemma for one cell, step by step.
+
+For example:
+
+LEMMA SendKeepsBound == TypeOK /\ Bound /\ (\E p \in Proc : Send(p)) => Bound'
+<1>1. SUFFICES ASSUME TypeOK, Bound, SendStep, NEW v0 \in Value PROVE BoundAt(v0)'
+<1>2. PICK p0 \in Proc : SendWith(p0)
+<1>3. BoundAt(v0)                                         an instance
+<1>4. Changed(Counted(sent, v0), Counted(sent', v0))      a law
+<1> QED
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.graph.cells import deduplicate
+from tlaverify.induction.table.ground.claim import Case, Claim, GroundClaim, Reach
+from tlaverify.induction.table.ground.forms import Form
+from tlaverify.induction.table.ground.laws import Breadth, LawChoice, Terms
+from tlaverify.induction.table.ground.sets import is_size
+from tlaverify.induction.table.ground.steps import LemmaSteps
+from tlaverify.induction.table.ground.theory import Theory
+from tlaverify.kernel.binders import bind
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, conjunction, is_builtin, ref
+
+_INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
+
+
+@dataclass(frozen=True, slots=True)
+class Tactic:
+    """One way to prove a case.
+
+    hides_quorums    whether the predicates about quantified sets stay folded.  No set is then counted.
+    hides_numbering  whether the solver is not told that processes are numbers.
+    is_early         whether the goal is first shown before the action, as if the new message were sent then.
+    is_apart         whether each inclusion between counted sets is a step of its own.
+    """
+
+    reach: Reach
+    breadth: Breadth
+    efforts: tuple[Effort, ...]
+    hides_quorums: bool = False
+    hides_numbering: bool = False
+    is_early: bool = False
+    is_apart: bool = False
+
+
+class GroundProof:
+    """The attempts at one claim.  ``is_large``: whether a solver has run out of resources in one."""
+
+    def __init__(self, theory: Theory, claim: Claim, typed: Container[str]) -> None:
+        self._theory, self._notation = theory, theory.notation
+        self._claim = GroundClaim(theory, claim, typed)
+        columns = ["Init", *(action.name for action in self._notation.system.actions)]
+        suffix = "Follows" if claim.column is None else f"After{columns[claim.column]}"
+        self.lemma: Final = LemmaSteps(self._notation, claim.goal + suffix, self._claim.statement)
+        self.is_large = self._is_finished = False
+        self._proved_cases: dict[Case, str] = {}
+        self._given = self._open(claim)
+        self._typing = [self._state_type(name) for name in self._claim.types]
+
+    def _open(self, claim: Claim) -> list[str]:
+        """Declare the constants.  Returns the steps that every case cites."""
+        notation = self._notation
+        assumed = [*claim.premises, *(f"{name}'" for name in claim.primed)]
+        assumed += (notation.print(form.call) for form in self._claim.picks[:1])
+        assumed += map(notation.print_new, self._claim.constants)
+        lemmas = (form.lemma for form in (self._claim.form, *self._claim.picks[:1]))
+        statement = f"SUFFICES ASSUME {', '.join(assumed) or 'TRUE'} PROVE {notation.print(self._claim.goal)}"
+        labels = {form.call.op: "<1>1" for form in self._claim.picks[:1]}
+        self.lemma.add_step(statement, ByProof(tuple(lemmas)))
+        given = []
+        for form in self._claim.picks:
+            if form.bounds:
+                outer = next(op for op in labels if form.call.op in symbols_in(notation.operators[op]))
+                variables = ", ".join(notation.print_new(bound).removeprefix("NEW ") for bound in form.bounds)
+                proof = ByProof((labels[outer],), (outer.name,))
+                labels[form.call.op] = self.lemma.add_step(
+                    f"PICK {variables} : {notation.print(form.call)}", proof
+                )
+            proof = ByProof((labels[form.call.op],), (form.call.op.name,))
+            given += self.lemma.add_facts(self._claim.list_conjuncts(form), proof)
+        return given
+
+    def _state_type(self, name: str) -> Term:
+        """Let every case assume a type invariant, in its easiest form."""
+        if form := self._theory.forms.restate_generated(name):
+            self._given += self.lemma.add_facts([form.call], ByProof(("<1>1", form.lemma)))
+            return form.call
+        self._given.append(self.lemma.add_step(name, ByProof(("<1>1",))))
+        return self._notation.builder.graph.rows[name].formula
+
+    def prove(self, tactics: Sequence[Tactic], by_cases: bool = False) -> bool:
+        """Finish the lemma if one of the tactics proves it, or proves each case."""
+        if self._is_finished:
+            return True
+        cases = self._claim.cases if by_cases else [Case()]
+        for case in cases:
+            if case not in self._proved_cases and not self._prove_case(case, tactics):
+                return False
+        self._is_finished = True
+        if len(cases) == 1:
+            self.lemma.write(self.lemma.steps.pop().proof)
+        else:
+            self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
+        return True
+
+    def _prove_case(self, case: Case, tactics: Sequence[Tactic]) -> bool:
+        too_large = set()  # more laws would not help a solver that has run out of resources
+        for tactic in tactics:
+            kind = tactic.reach, tactic.efforts, tactic.hides_quorums
+            if kind in too_large or not self._suits(case, tactic):
+                continue
+            if self._try(case, tactic):
+                return True
+            if self.lemma.was_cut_short:
+                self.is_large = True
+                too_large.add(kind)
+        return False
+
+    def _suits(self, case: Case, tactic: Tactic) -> bool:
+        if tactic.hides_quorums:
+            return bool(
+                self._claim.find_quorum_predicates(self._claim.choose_instances(case, tactic.reach)[1])
+            )
+        if tactic.is_apart:
+            return self.is_large and any(
+                is_size(site.term) for site in self._claim.instantiator.list_sites([self._claim.goal])
+            )
+        return True
+
+    def _try(self, case: Case, tactic: Tactic) -> bool:
+        kept = len(self.lemma.steps)
+        claim, proof = self._claim.state_case(case), self._cite(case, tactic)
+        if not tactic.is_early:
+            label = self.lemma.try_step(claim, proof, tactic.efforts)
+        elif label := self.lemma.try_step(self._claim.state_case(case, is_early=True), proof, tactic.efforts):
+            proof = self._cite(case, replace(tactic, reach=Reach.OWN, breadth=Breadth.GROWTH))
+            label = self.lemma.try_step(claim, replace(proof, facts=(label, *proof.facts)), tactic.efforts)
+        forms = (self._claim.form, *self._claim.picks[:1], *self._claim.premise_forms)
+        if label and all(self._notation.is_proved(form.lemma) for form in forms) and self.lemma.check_all():
+            self._proved_cases[case] = label
+            return True
+        del self.lemma.steps[kept:]
+        return False
+
+    def _list_terms(self, goal: Sequence[Term], premises: Sequence[Term], tactic: Tactic) -> Terms:
+        sites = self._claim.instantiator.list_sites
+        if tactic.hides_quorums:
+            return Terms((), (), (), assumed=(), domains={})
+        return Terms(
+            sites(goal),
+            () if tactic.is_apart else sites(self._claim.action),
+            sites([*premises, *self._typing]),
+            assumed=sites(self._notation.system.assumed),
+            domains={
+                bound.symbol: bound.domain for bound in (*self._claim.constants, *self._claim.parameters)
+            },
+            are_ground=tactic.reach is not Reach.ALL,
+        )
+
+    def _cite(self, case: Case, tactic: Tactic) -> ByProof:
+        """Add the steps for the instances and laws, and return the proof that uses them."""
+        theory, bounds = self._theory, [*self._claim.constants, *self._claim.parameters]
+        goal = [self._claim.state_case(case), *(case.apply(bound.domain) for bound in bounds if bound.domain)]
+        near, stated = self._claim.choose_instances(case, tactic.reach)
+        facts = list(self._given)
+        for form in self._claim.premise_forms:
+            own = [instance for instance in stated if form.call.op in symbols_in(instance)]
+            facts += self._add_instances(form, own)
+
+        choice = LawChoice(theory, self._list_terms(goal, near, tactic), tactic.breadth)
+        if tactic.is_apart:
+            facts += self._prove_inclusions(choice)
+        cited = [theory.citations[law] for law in dict.fromkeys(choice.laws.values())]
+        facts += self.lemma.add_facts(choice.laws, ByProof(tuple(name for by in cited for name in by.facts)))
+        named = (s.name for s in symbols_in(conjunction([*choice.equations])) if s in theory.names.symbols)
+        facts += self.lemma.add_facts(choice.equations, ByProof((), tuple(named)))
+
+        folded = theory.folded | (
+            self._claim.find_quorum_predicates(stated) if tactic.hides_quorums else set()
+        )
+        if tactic.hides_numbering:
+            folded |= theory.numbering
+        plain = self._cite_context([*goal, *stated, *choice.laws, *choice.equations], folded)
+        definitions = (*plain.definitions, *(name for by in cited for name in by.definitions))
+        return ByProof(deduplicate((*facts, *choice.lemmas, *plain.facts)), deduplicate(definitions))
+
+    def _add_instances(self, form: Form, instances: Sequence[Term]) -> list[str]:
+        proof = ByProof(("<1>1", form.lemma))
+        if any(map(self._claim.instantiator.is_number, form.bounds)):
+            # Only a single quantifier without domains gets the call as its trigger.
+            guarded = form.instantiate({bound.symbol: ref(bound.symbol) for bound in form.bounds})
+            flat = bind(Binder.FORALL, (Bound(bound.symbol, None) for bound in form.bounds), guarded)
+            states = (builtin("'", flat) if is_builtin(instance, "'") else flat for instance in instances)
+            proof = ByProof(tuple(self.lemma.add_facts(states, proof)))
+        return self.lemma.add_facts(instances, proof)
+
+    def _prove_inclusions(self, choice: LawChoice) -> list[str]:
+        """Decide in steps of their own which sets include which.  The case then needs no elements."""
+        labels = []
+        for law, inclusion in choice.inclusions.items():
+            folded = self._theory.folded - self._theory.names.symbols
+            if label := self.lemma.try_step(inclusion, self._cite_context([inclusion], folded), _INCLUSION):
+                labels.append(label)
+            else:
+                del choice.laws[law]
+        choice.equations.clear()
+        return labels
+
+    def _cite_context(self, formulas: Sequence[Term], folded: Container[Symbol]) -> ByProof:
+        """A proof from the types, the action and the ASSUMEs."""
+        domains = (
+            bound.domain for bound in (*self._claim.constants, *self._claim.parameters) if bound.domain
+        )
+        plain = self._notation.cite_assumptions(
+            [*self._typing, *self._claim.action, *domains, *formulas], folded
+        )
+        facts = (*self._given, *self._theory.variant_lemmas, *plain.facts)
+        return ByProof(facts, deduplicate((*self._claim.types, *plain.definitions)))

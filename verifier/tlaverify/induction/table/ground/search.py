@@ -1,0 +1,141 @@
+"""Try ground proofs for the open cells of a table.  ``table/ladder.py`` gives the order."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.finite.cells import FiniteResult
+from tlaverify.induction.graph.attempts import LONGER, UNTYPED
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
+from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.ground.claim import Claim, Reach
+from tlaverify.induction.table.ground.laws import Breadth
+from tlaverify.induction.table.ground.proof import GroundProof, Tactic
+from tlaverify.induction.table.ground.theory import Theory
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Symbol
+
+_QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
+_PATIENT: Final = (*_QUICK, UNTYPED, Effort("", 0.95, ("untyped-horizon",)), LONGER)
+
+_FRAME: Final = Tactic(Reach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
+_INSTANCES: Final = Tactic(Reach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
+_COUNTING: Final = tuple(
+    Tactic(Reach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
+)
+_MONOTONY: Final = Tactic(Reach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
+_SAME_QUORUM: Final = Tactic(Reach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True)
+_TWO_QUORUMS: Final = Tactic(Reach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
+_ALL_LAWS: Final = Tactic(Reach.CONSTANTS, Breadth.COVERS, _PATIENT)
+
+_CHEAP_ROWS: Final = 12
+"""With so many conjuncts, an attempt that assumes them all takes about a second."""
+_FEW_ROWS: Final = 6
+"""So small an invariant is assumed as a whole, as a core for short queues may lack a conjunct."""
+
+
+class GroundSearch:
+    """Each public method yields a plan that cites a new lemma, if it can prove one for the cell.
+
+    typed  the conjuncts that give variables their types.
+    """
+
+    def __init__(
+        self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells, typed: Sequence[str]
+    ) -> None:
+        self._graph, self._fixed, self._typed = builder.graph, fixed, typed
+        self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances)
+        self._proofs: Final[dict[Claim, GroundProof]] = {}
+        self._consequences: Final[dict[str, CellPlan | None]] = {}
+
+    def derive_in_one_state(self, key: CellKey) -> Iterator[CellPlan]:
+        """One lemma serves all actions for which its premises are proved."""
+        name, open_rows = key.conjunct, Counter(other.conjunct for other in self._graph.list_open_cells())
+        is_worthwhile = open_rows[name] > 1 or len(self._graph.rows) <= _CHEAP_ROWS
+        if is_worthwhile and name not in self._consequences and name not in self._typed:
+            self._consequences[name] = self._prove_consequence(name)
+        plan = self._consequences.get(name)
+        if plan and set(plan.primed) <= set(self._graph.list_finished(key)):
+            yield plan
+
+    def is_consequence(self, name: str) -> bool:
+        return self._consequences.get(name) is not None
+
+    def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
+        return self._prove(self._state_claim(key), (_INSTANCES, *_COUNTING, _MONOTONY))
+
+    def split_into_cases(self, key: CellKey) -> Iterator[CellPlan]:
+        claim = self._state_claim(key)
+        if claim in self._proofs and self._proofs[claim].is_large:
+            longer = (replace(tactic, efforts=(LONGER,)) for tactic in _COUNTING)
+            yield from self._prove(claim, (_FRAME, _INSTANCES, *longer), by_cases=True)
+
+    def keep_quantifiers(self, key: CellKey) -> Iterator[CellPlan]:
+        claim = self._state_claim(key)
+        if len(claim.premises) > _FEW_ROWS:  # such a core is seldom minimal
+            read = self._list_variables(key.conjunct)
+            near = (
+                name for name in claim.premises if name in self._typed or self._list_variables(name) <= read
+            )
+            tactics = _FRAME, replace(_TWO_QUORUMS, is_early=True)
+            yield from self._prove(replace(claim, premises=tuple(near)), tactics, by_cases=True)
+        yield from self._prove(claim, (_SAME_QUORUM, _TWO_QUORUMS, _ALL_LAWS))
+        # Two thresholds may be equal for the fixed constants, so that the core lacks a conjunct.
+        if (
+            self._theory.notation.builder.sizes.matter
+            and len(self._graph.rows) <= _CHEAP_ROWS
+            and key.column != INIT
+        ):
+            yield from self._prove(
+                replace(claim, premises=tuple(self._graph.rows)), (_TWO_QUORUMS, _ALL_LAWS)
+            )
+
+    def assume_next_state(self, key: CellKey) -> Iterator[CellPlan]:
+        """A conjunct that is proved for the action may already have the hard part of the argument."""
+        claim = self._state_claim(key)
+        primed = tuple(name for name in self._graph.list_finished(key) if name in claim.premises)
+        if not set(primed) <= set(self._typed):
+            yield from self._prove(replace(claim, primed=primed), (_SAME_QUORUM, _TWO_QUORUMS))
+
+    def _list_variables(self, name: str) -> set[Symbol]:
+        return set(variables_in(self._graph.rows[name].formula, self._graph.system.definitions))
+
+    def _prove_consequence(self, name: str) -> CellPlan | None:
+        # Two conjuncts must not wait for each other.
+        others = [other for other in self._graph.rows if other != name and not self.is_consequence(other)]
+        if not (premises := self._fixed.find_implying(name, others)):
+            return None
+        if len(others) < _FEW_ROWS:
+            premises = others
+        claim = Claim(name, tuple(other for other in others if other in premises or other in self._typed))
+        for plan in self._prove(claim, (_SAME_QUORUM, _COUNTING[-1])):
+            proof = self._proofs[claim].lemma
+            lemma = self._theory.notation.add_lemma(
+                f"{proof.name}Next", f"({proof.statement})'", ByProof((proof.name, "PTL"))
+            )
+            return replace(plan, premises=(), primed=claim.premises, draft=ByProof((lemma,)))
+        return None
+
+    def _state_claim(self, key: CellKey) -> Claim:
+        premises, answer = self._graph.plans[key].premises, self._fixed.answers.get(key)
+        is_exact = answer is not None and answer.result is FiniteResult.HOLDS
+        if not is_exact and len(self._graph.rows) <= _FEW_ROWS and key.column != INIT:
+            premises = tuple(self._graph.rows)
+        return Claim(key.conjunct, premises, key.column)
+
+    def _prove(self, claim: Claim, tactics: Sequence[Tactic], by_cases: bool = False) -> Iterator[CellPlan]:
+        if claim.column == self._graph.stuttering_column:
+            return
+        if claim not in self._proofs:
+            self._proofs[claim] = GroundProof(self._theory, claim, self._typed)
+        if self._proofs[claim].prove(tactics, by_cases):
+            lemma = self._proofs[claim].lemma.name
+            assumptions = self._theory.notation.list_assumptions(lemma)
+            yield CellPlan(claim.premises, claim.primed, assumptions=assumptions, draft=ByProof((lemma,)))

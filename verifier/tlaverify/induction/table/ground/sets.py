@@ -1,0 +1,118 @@
+r"""Give a name to each set that a formula counts or sums over.
+
+Before: ``Cardinality({m \in sent[r - 1] : m.val = 0})``
+After:  ``Cardinality(Counted(sent, r - 1, 0))``
+
+While the name stays folded, equal arguments give equal sizes, and no solver has to compare elements.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Sequence
+from typing import Final, TypeGuard
+
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.finiteness import CARDINALITY
+from tlaverify.induction.problem.folds import FoldCall, read_fold
+from tlaverify.induction.table.ground.notation import Notation, find_module_name
+from tlaverify.kernel.binders import abstract_subterms
+from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Level,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+
+VARIANTS: Final = "Variants"
+"""The constructors of this module stay folded, and get a theorem."""
+
+
+class SetNames:
+    """``symbols`` has the names of the sets, and ``sums`` the operators that add up a term over a set."""
+
+    def __init__(self, notation: Notation) -> None:
+        self._notation, self._system = notation, notation.system
+        self.symbols: Final[set[Symbol]] = set()
+        self.sums: Final[set[Symbol]] = set()
+        self._hidden: Final[dict[Term, Term]] = {}
+
+    def read_sum(self, term: Term) -> FoldCall | None:
+        """The term as a sum over a set, if its operator reads the state only through its arguments."""
+        fold = read_fold(term, self._system)
+        if fold is None or fold.over != "set" or fold.summand is None:
+            return None
+        return fold if fold.call.op.level is Level.CONSTANT else None
+
+    def hide(self, term: Term) -> Term:
+        """An equal term with named sets.  Only the definitions that lead to such a set are expanded."""
+        if term not in self._hidden:
+            self._hidden[term] = self._hide(term)
+        return self._hidden[term]
+
+    def _hide(self, term: Term) -> Term:
+        if is_size(term):
+            return Apply(term.op, (self.name_set(term.args[0]),))
+        if fold := self.read_sum(term):
+            self.sums.add(fold.call.op)
+            return fold.apply_to(self.name_set(fold.range))
+        if (body := self._notation.expand_call(term)) is not None:
+            return term if self.hide(body) == body else self.hide(body)
+        return map_children(term, self.hide)
+
+    def name_set(self, members: Term) -> Term:
+        if self._notation.is_constant(members):
+            return members
+        members = self.expand(members)
+        if is_variable(members):
+            return members
+        scalars = {scalar for part in subterms(members) for scalar in _list_scalars(part)}
+        operator, arguments = abstract_subterms(members, lambda part: part in scalars or is_variable(part))
+        symbol = self._notation.define("Counted", operator)
+        self.symbols.add(symbol)
+        return Apply(symbol, arguments)
+
+    def is_named(self, term: Term) -> TypeGuard[Apply]:
+        return isinstance(term, Apply) and term.op in self.symbols
+
+    def expand(self, term: Term) -> Term:
+        """The term with all variables in view, and with primes only on these."""
+        if is_builtin(term, "'"):
+            return self.prime(term.args[0])
+        is_kept = isinstance(term, Apply) and (find_module_name(term.op) == VARIANTS or term.op in self.sums)
+        is_kept = is_kept or self.is_named(term) or self._notation.is_constant(term)
+        if not is_kept and (body := self._notation.expand_call(term)) is not None:
+            return self.expand(body)
+        return map_children(term, self.expand)
+
+    def prime(self, term: Term, unchanged: Container[Term] = ()) -> Term:
+        changed = (variable for variable in map(ref, self._system.variables) if variable not in unchanged)
+        return replace_terms(self.expand(term), {variable: builtin("'", variable) for variable in changed})
+
+
+def is_size(term: Term) -> TypeGuard[Apply]:
+    return isinstance(term, Apply) and term.op in (CARDINALITY, IS_FINITE) and bool(term.args)
+
+
+def is_variable(term: Term) -> bool:
+    """Whether the term is a bound variable, or a variable of this state or the next."""
+    if is_builtin(term, "'"):
+        return is_variable(term.args[0])
+    return isinstance(term, Apply) and not term.op.arity and term.op.kind in (Kind.VARIABLE, Kind.BOUND)
+
+
+def _list_scalars(term: Term) -> Iterable[Term]:
+    """The operands that select elements: a round, a value, a bound.  Tags and fields belong to the shape."""
+    operands: Sequence[Term] = ()
+    if is_builtin_of(term, ("=", "<", "<=", "..", "REC", "<<>>", "{}")):
+        operands = term.args
+    elif is_builtin(term, "APPLY") and not isinstance(term.args[1], Num):
+        operands = term.args[1:]
+    return (operand for operand in operands if not isinstance(operand, Str))
