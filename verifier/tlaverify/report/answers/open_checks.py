@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from textwrap import shorten
 from typing import Final
 
+from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.evaluate.values import Value, to_text
 from tlaverify.report.answers.handover import inductive_command
 from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
@@ -42,9 +43,18 @@ def _describe_progress(outcome: Inconclusive) -> Iterator[str]:
         yield "  " + shorten(
             f"proved so far: {', '.join(lemma.name for lemma in outcome.proved)}", _MAX_WIDTH
         )
-    if outcome.open is not None and (values := outcome.open.apart.values):
-        state = " /\\ ".join(f"{variable.name} = {to_text(value)}" for variable, value in values.items())
-        yield "  " + shorten(f"a lemma must exclude: {state}", _MAX_WIDTH)
+    if (step := outcome.open) is not None and step.apart.values:
+        # A part of the state that a mere sample lacks is often reachable.
+        values = step.apart.values if step.apart.complete else step.drop_idle_variables().states[0]
+        is_certain = step.apart.complete or (step.way.actions and not step.broken)
+        lead = "a lemma must exclude" if is_certain else "that step begins in"
+        yield "  " + shorten(f"{lead}: {_write_values(values)}", _MAX_WIDTH)
+        if constants := {c: v for c, v in step.way.instance.constants.items() if c.name != to_text(v)}:
+            yield "  " + shorten(f"with the constants {_write_values(constants)}", _MAX_WIDTH)
+
+
+def _write_values(values: Mapping[Symbol, Value]) -> str:
+    return " /\\ ".join(f"{symbol.name} = {to_text(value)}" for symbol, value in values.items())
 
 
 def is_open(answer: CheckAnswer) -> bool:
