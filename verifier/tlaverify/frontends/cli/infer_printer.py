@@ -78,6 +78,8 @@ class Printer:
         self._section(table_lines(report, console.text_width))
         if self._verbose and (rows := action_rows(answer.finding for answer in report.answers)):
             self._section(coverage_lines(rows))
+        if report.unfinished:
+            self._section(f"{name} was interrupted: {reason}" for name, reason in report.unfinished)
         if not self._verbose and any(a.attempt and not a.attempt.proved for a in report.answers):
             from tlaverify.report.answers.open_checks import open_lines
 

@@ -115,6 +115,7 @@ class InferReport:
     """The answers to a question, in the order of the configuration.
 
     warnings  those about the text, and those that say that a proof may mean less than it seems to.
+    unfinished  after an interrupt, the name of each invariant whose search was under way, and where it stood.
     """
 
     question: Question
@@ -123,6 +124,7 @@ class InferReport:
     warnings: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0
+    unfinished: tuple[tuple[str, str], ...] = ()
 
     @property
     def proofs(self) -> dict[str, ProofAttempt]:

@@ -33,6 +33,7 @@ from tlaverify.search.invariance.partial_proof import write_partial_proof
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
+from tlaverify.search.invariance.stages.stuck import describe_obstacle
 
 _OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
 
@@ -94,6 +95,11 @@ class InvariantSearch:
         except BudgetSpent:
             attempt = ProofAttempt(has_begun=False)
         return replace(attempt, seconds=time.perf_counter() - started)
+
+    def describe_progress(self, formula: Term) -> str:
+        """Where the search for an invariant stands, as a clause; empty if it has not begun."""
+        runs = [shared.runs[formula] for shared in self._shared.values() if formula in shared.runs]
+        return describe_obstacle(runs[-1]) if runs else ""
 
     def list_warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""

@@ -6,7 +6,7 @@ The exploration and the search for each check are jobs of one scheduler (``engin
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
@@ -31,7 +31,7 @@ from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject, read_subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Symbol, Term, builtin
+from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof, contradiction
 from tlaverify.models.modelcheck.exploration import (
@@ -62,6 +62,7 @@ from tlaverify.models.modelcheck.results import (
 )
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.exhaustive import is_settled_by_exploration
 
@@ -245,7 +246,15 @@ class _Session:
             warnings=tuple(self._warnings),
             interrupted=interrupted,
             seconds=seconds,
+            unfinished=tuple(self._list_unfinished(answers)) if interrupted else (),
         )
+
+    def _list_unfinished(self, answers: Sequence[CheckAnswer]) -> Iterator[tuple[str, str]]:
+        for answer in answers if "_search" in vars(self) else ():  # creating the search takes time
+            is_cut = answer.attempt is None or answer.attempt.interrupted
+            formula = answer.check.formula if is_cut and not (answer.holds or answer.violation) else None
+            if formula is not None and (reason := self._search.describe_progress(formula)):
+                yield answer.check.name, reason
 
     def _run(self) -> None:
         began = get_seconds_spent()
@@ -523,6 +532,8 @@ class _Session:
                     return
 
         def rank(seconds: float) -> float:
+            if seconds < _FIRST_SECONDS and self._is_about_steps(check):
+                return Cost.WRITTEN
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
         job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)
@@ -530,6 +541,11 @@ class _Session:
             least = self._options.budget * _LEAST_PROPERTY_SECONDS
             return replace(job, least_seconds=least, extend_patience=self._extend_patience)
         return job
+
+    def _is_about_steps(self, check: Check) -> bool:
+        """Whether the check is ``[][A]_v``.  That often needs no lemma, so it gets an early turn."""
+        formula = check.formula and unfold_head(check.formula, self._subject.system.definitions)
+        return is_builtin(formula, "[]") and is_builtin(formula.args[0], "[]_")
 
     def _extend_patience(self) -> float:
         """A temporal property takes longer than an invariant.  That pays once all these are proved."""

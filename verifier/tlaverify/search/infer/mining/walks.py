@@ -8,6 +8,7 @@ from functools import cache
 from itertools import cycle, product
 from typing import Final
 
+from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -15,7 +16,7 @@ from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term
-from tlaverify.models.evaluate.values import ORDER, Value
+from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.system import TransitionSystem
@@ -29,6 +30,9 @@ _NUMERALS: Final = range(13, 20_000)
 """``_LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
 _ROUNDS: Final = 8
 """A walk takes this many steps for each unit of a numeral, because other actions come in between."""
+_EXPLORED_STATES: Final = 40_000
+_EXPLORED_SECONDS: Final = 1.5
+"""Most open goals are true, so the search in a larger instance gets only one turn."""
 
 
 def walk_larger_instances(problem: Problem, briefly: bool = False) -> Iterator[Walks]:
@@ -47,7 +51,7 @@ def walk_larger_instances(problem: Problem, briefly: bool = False) -> Iterator[W
 
 
 def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
-    """Short walks in which one number of the model is 1, or one set of numbers lacks its least element."""
+    """Short walks in which a number of the model is 1, a set lacks its least number, or a switch flips."""
     constants = problem.model.constants if problem.model else {}
     used = symbols_in(
         conjunction([problem.system.specification, *problem.related]), problem.system.definitions
@@ -57,6 +61,8 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
         corner: Value = 1
         if isinstance(value, frozenset) and len(value) > 1 and all(isinstance(e, int) for e in value):
             corner = frozenset(ORDER.sorted(value)[1:])
+        elif isinstance(value, Boolean):
+            corner = boolean(not value.value)
         elif not isinstance(value, int) or value <= 1:
             continue
         with suppress(*FAILURES):
@@ -65,6 +71,28 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
             walks = Walks(instance)
             walks.walk(WALK_STATES, _BRIEF_SHARE * WALK_SECONDS)
             yield walks
+
+
+def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
+    """A breadth-first search with one more model value in each set of two.  Walks miss a narrow path."""
+    constants = dict(problem.model.constants) if problem.model else {}
+    larger = {
+        constant: value | {Model(f"{constant.name}3")}
+        for constant, value in constants.items()
+        if isinstance(value, frozenset) and len(value) == 2 and all(isinstance(e, Model) for e in value)
+    }
+    # Smaller numbers make up for some of the further states.
+    smaller = {c: value - 1 for c, value in constants.items() if isinstance(value, int) and value > 1}
+    end = get_seconds_spent() + _EXPLORED_SECONDS
+    for numbers in [smaller, {}] if smaller else [{}]:
+        if not larger or get_seconds_spent() > end:
+            return
+        with suppress(*FAILURES):
+            instance = make_instance(problem, constants | larger | numbers)
+            conditions(instance)  # raises NotExplored if an ASSUME is false
+            yield Walks(
+                instance, instance.explore(_EXPLORED_STATES, None, lambda _: get_seconds_spent() > end).states
+            )
 
 
 def list_numerals(texts: Sequence[Term], system: TransitionSystem) -> list[int]:

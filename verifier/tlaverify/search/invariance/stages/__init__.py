@@ -62,6 +62,7 @@ def infer(
     possibly_inconsistent = require_consistent(problem, checker.prover)
     shared = shared or SharedState(GraphView(problem, checker))
     run = InferenceRun(problem, checker, on_stage, on_status, budget=budget, shared=shared)
+    shared.runs[problem.goal] = run
     try:
         result: Inference | None = _run_stages(run, quick)
         if result is None and not quick:
@@ -84,6 +85,7 @@ def infer(
     if isinstance(result, Falsified) or result.checked.unproved:
         return result
     run.shared.add(result)
+    shared.runs.pop(problem.goal, None)
     if not possibly_inconsistent:
         return result
     hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort

@@ -14,7 +14,11 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Symbol, Term
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.mining.walks import walk_corner_cases, walk_larger_instances
+from tlaverify.search.infer.mining.walks import (
+    explore_one_more_process,
+    walk_corner_cases,
+    walk_larger_instances,
+)
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.mined import (
     MinedLemmas,
@@ -39,13 +43,22 @@ _SELECTION_SECONDS: Final = 8.0
 
 def refute_with_unusual_constants(run: InferenceRun) -> None:
     """Look for a violation in short walks with very small and with large constants.  Raises Violated."""
-    if not run.mines_quickly or (mine := run.find_quick_mine()) is None:
-        return
     problem, shared = run.problem, run.shared
-    if shared.unusual is None:
-        shared.unusual = [*walk_corner_cases(problem), *walk_larger_instances(problem, briefly=True)]
-    for walks in (*mine.evidence, *shared.unusual):
+    mine = run.find_quick_mine() if run.mines_quickly else None
+    if shared.corners is None:
+        shared.corners = [*walk_corner_cases(problem)]
+    if mine and shared.unusual is None:
+        shared.unusual = [*walk_larger_instances(problem, briefly=True)]
+    for walks in (*(mine.evidence if mine else ()), *shared.corners, *(shared.unusual or ())):
         walks.check(problem.goal)
+
+
+def refute_with_one_more_process(run: InferenceRun) -> None:
+    """Raises Violated.  Only a small system gets deep enough."""
+    if run.shared.one_more is None:
+        run.shared.one_more = [] if run.is_large else [*explore_one_more_process(run.problem)]
+    for walks in run.shared.one_more:
+        walks.check(run.problem.goal)
 
 
 def propose_own_domains(run: InferenceRun) -> Proposals[None]:

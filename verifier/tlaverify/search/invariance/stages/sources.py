@@ -1,4 +1,4 @@
-"""The one list of all that is tried for a goal: sources of lemmas, and two searches for violations."""
+"""The one list of all that is tried for a goal: sources of lemmas, and searches for violations."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ from tlaverify.search.invariance.stages.mined import (
 from tlaverify.search.invariance.stages.quick_mining import (
     propose_own_domains,
     propose_quickly_mined,
+    refute_with_one_more_process,
     refute_with_unusual_constants,
 )
 from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
@@ -99,8 +100,8 @@ _begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
-    # For a model with many invariants.
     Refuter("unusual-constants", refute_with_unusual_constants),
+    # For a model with many invariants.
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
     # Before the learners, where their circuits would miss something or be slow.
@@ -114,6 +115,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
     LemmaSource(LEARNER, propose_until_late),
     LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
+    Refuter("one-more-process", refute_with_one_more_process),
     # A slow learner lets mining go first.
     LemmaSource("mining", propose_mined, when=_was_learner_late),
     LemmaSource("general-resumed", _begin_learner, when=_was_learner_late),

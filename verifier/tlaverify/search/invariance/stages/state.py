@@ -51,8 +51,10 @@ class SharedState:
     mine, unproved  what all ``shapes`` share.
     quick_mine  has few states, for the conjectures that precede the learners.
     larger      the walks with larger constants, once a goal has needed them.
-    unusual     short walks with very small and with large constants.
+    corners, unusual  short walks with very small, and with large constants.
+    one_more    the first states of the model with one more process.
     at_numerals  the walks with constants from the numerals of the module.
+    runs        the last inference for each unproved goal.
     easy_lemmas  the conjectures that seem inductive by themselves, once a goal has stayed open.
     """
 
@@ -67,8 +69,11 @@ class SharedState:
     easy_lemmas: list[Term] | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
+    corners: list[Walks] | None = None
+    one_more: list[Walks] | None = None
     unusual: list[Walks] | None = None
     at_numerals: list[Walks] | None = None
+    runs: dict[Term, InferenceRun] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 

@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
 from tlaverify.induction.engine.turns import suspend_checkpoints
+from tlaverify.induction.evidence.instances import make_instance
 from tlaverify.induction.evidence.splicing import TRIES, Splicer
-from tlaverify.induction.graph.cells import INIT, NEXT
+from tlaverify.induction.finite.cells import FiniteResult
+from tlaverify.induction.finite.constants import FixedConstants
+from tlaverify.induction.finite.decider import CellDecider, CellDecision
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import breaking_step
+from tlaverify.models.traces.walks import FAILURES
 from tlaverify.search.invariance.apart import tell_apart
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.outcome import Inconclusive
@@ -20,6 +26,10 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_SUSPECTS: Final = 4
 """More names would not fit on the line of an open check."""
+_JUDGEMENTS: Final = {
+    FiniteResult.HOLDS: ": the solvers fail, although this step holds for fixed constants",
+    FiniteResult.COUNTEREXAMPLE: ": this step has a counterexample, so a proof needs another lemma",
+}
 
 
 def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
@@ -28,9 +38,9 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     own = set(variables_in(problem.stated, problem.system.definitions))
     known = [f for f in model.statements if own.intersection(variables_in(f, problem.system.definitions))]
     with suspend_checkpoints():
-        step = found.open
+        step, lemmas = found.open, [*known, *(lemma.formula for lemma in found.lemmas)]
         if step is None or not step.way.actions:
-            step = _splice_open_step(run, [*known, *(lemma.formula for lemma in found.lemmas)]) or step
+            step = _splice_open_step(run, lemmas) or step
         mine = run.shared.mine or run.find_quick_mine()
         if run.shared.easy_lemmas is None:
             run.shared.easy_lemmas = find_easy_lemmas(run, mine) if mine else []
@@ -39,7 +49,7 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
             easy=tuple(model.whole.name_formula(formula, "Lemma") for formula in run.shared.easy_lemmas),
             open=step,
             proved=tuple(filter(None, map(model.find, known))),
-            obstacle="" if step else _describe_failed_cell(run),
+            obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
             proof=found.proof or model.propose_predicates(problem, [*known, *problem.additions.hints]),
         )
 
@@ -67,17 +77,37 @@ def _splice_open_step(run: InferenceRun, lemmas: list[Term]) -> OpenStep | None:
     return None
 
 
-def _describe_failed_cell(run: InferenceRun) -> str:
-    """Name the action at which the prover has failed most often, or else those that change the goal."""
+def _find_failed_cell(run: InferenceRun) -> tuple[Term, int] | None:
+    """The part of the goal, and the column, at which the prover has failed most often."""
     model, problem = run.shared.proved, run.problem
-    subjects = {model.whole.name_step_goal(step).name: "a premise about steps" for step in problem.steps}
-    subjects[model.whole.name_formula(problem.searched, "Property").name] = "it"
-    for key, _ in model.prover.blame.most_common():
-        if key.conjunct in subjects and key.column != NEXT:
-            action = (
-                "the initial states" if key.column == INIT else problem.system.actions[key.column - 1].name
-            )
-            return f"the solvers could not prove {subjects[key.conjunct]} for {action}"
+    subjects = {model.whole.name_step_goal(step).name: step for step in problem.steps}
+    subjects[model.whole.name_formula(problem.searched, "Property").name] = problem.searched
+    keys = (key for key, _ in model.prover.blame.most_common() if key.column != NEXT)
+    return next(((subjects[key.conjunct], key.column) for key in keys if key.conjunct in subjects), None)
+
+
+def _judge_failed_cell(run: InferenceRun, lemmas: list[Term]) -> str:
+    """Decide the failed cell for the model's constants.  Returns who is to blame, if that shows it."""
+    problem, cell = run.problem, _find_failed_cell(run)
+    if cell is None or cell[0] != problem.searched or problem.model is None:
+        return ""
+    found: dict[CellKey, CellDecision] = {}
+    rows = {f"Row{n}": formula for n, formula in enumerate([problem.typing.formula, *lemmas])}
+    with suppress(*FAILURES):
+        constants = FixedConstants((make_instance(problem, problem.model.constants),))
+        CellDecider(problem.system, constants, run.checker.prover).decide(
+            {**rows, "Goal": cell[0]}, [CellKey("Goal", cell[1])], found.__setitem__, is_brief=True
+        )
+    return next((_JUDGEMENTS.get(decision.answer.result, "") for decision in found.values()), "")
+
+
+def describe_obstacle(run: InferenceRun) -> str:
+    """Name the action at which the prover has failed, or else those that change the goal."""
+    model, problem = run.shared.proved, run.problem
+    if (cell := _find_failed_cell(run)) is not None:
+        subject = "it" if cell[0] == problem.searched else "a premise about steps"
+        action = "the initial states" if cell[1] == INIT else problem.system.actions[cell[1] - 1].name
+        return f"{subject} is unproved for {action}"
     if run.shared.open_types and not model.rows:
         return "its types are not known to be inductive"
     own = set(variables_in(problem.stated, problem.system.definitions))
@@ -89,4 +119,4 @@ def _describe_failed_cell(run: InferenceRun) -> str:
         return "it is not known to hold in the initial states"
     more = " and others" if len(names) > _MAX_SUSPECTS else ""
     suspects = ", ".join(names[:_MAX_SUSPECTS]) + more
-    return f"no counterexample to induction was found, but it is unproved for {suspects}"
+    return f"it is unproved for the actions that change it: {suspects}"
