@@ -6,11 +6,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from configured_instances import Configured, configured
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.states.tlc.configuration import read_configuration
-from tlaverify.models.states.tlc.configured import Configured, configured
 
 
 @pytest.fixture

@@ -8,11 +8,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from configured_instances import configured
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.load import library_modules, load_module
 from tlaverify.models.states.tlc.configuration import read_configuration
-from tlaverify.models.states.tlc.configured import configured
 
 SPECS = Path(__file__).parents[4] / "specs"
 ITS_OWN = {"Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Randomization"}

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from configured_instances import configured
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
@@ -14,7 +15,6 @@ from tlaverify.kernel.term import Apply, Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.states.tlc.configuration import read_configuration
-from tlaverify.models.states.tlc.configured import configured
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, TLC, Levels

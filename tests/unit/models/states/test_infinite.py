@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
+from configured_instances import Configured
 
 from tlaverify.kernel.term import ref
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
 

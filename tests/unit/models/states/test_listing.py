@@ -10,11 +10,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from configured_instances import Configured
 
 from tlaverify.kernel.term import ref
 from tlaverify.models.evaluate.values import FALSE, TRUE, Function, Model
 from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.states.tlc.configured import Configured
 from tlaverify.models.traces.trace import search_instance
 
 Listed = Callable[..., Configured]

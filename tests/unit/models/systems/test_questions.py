@@ -7,7 +7,7 @@ from collections.abc import Callable
 from tlaverify.kernel.term import Term, ref
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.models.systems.read import read_system
-from tlaverify.models.systems.verification_conditions import induction
+from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 
@@ -29,7 +29,12 @@ def _verdicts(module: ModuleInfo, name: str, *given: str) -> dict[str, bool]:
     def named(name: str) -> Term:
         return ref(next(s for s in module.definitions if s.name == name))
 
-    obligations = induction(read_system(module), named(name), [named(g) for g in given])
+    system, invariant, known = read_system(module), named(name), [named(g) for g in given]
+    obligations = [
+        initiation(system, invariant),
+        *(consecution(system, action, invariant, known) for action in system.actions),
+        stuttering_consecution(system, invariant, known),
+    ]
     results = run_or_raise(obligations, Options(jobs=1, budget=0.2))
     return {o.step.rpartition("!")[2]: r.proved for o, r in zip(obligations, results, strict=True)}
 

@@ -52,7 +52,6 @@ def exit_for(
     nothing: bool,
     failed: bool = False,
     incomplete: bool = False,
-    internal: bool = False,
     interrupted: bool = False,
 ) -> Exit:
     """The exit code for the results of the selected steps; it is never 0 if nothing was checked.
@@ -60,11 +59,10 @@ def exit_for(
     nothing     whether there was nothing to check.
     failed      whether a result is refuted, or an error.
     incomplete  whether a proof is unknown or missing, or depends on an unproved theorem.
-    internal    whether a bug in this program occurred, apart from those found while reading the modules.
     """
     held = {
         Exit.INTERRUPTED: interrupted,
-        Exit.INTERNAL: internal or project.internal,
+        Exit.INTERNAL: project.internal,
         Exit.UNREADABLE: project.unreadable,
         Exit.FAILED: failed,
         Exit.INCOMPLETE: incomplete,

@@ -39,11 +39,9 @@ def remove_citations(editor: ModuleEditor, node: ast.Node, use: ast.UseHide, nam
     return editor.uncite(use, gone) if gone else []
 
 
-def remove_lemmas(
-    editor: ModuleEditor, node: Provable, lemmas: Set[str], names: Set[str] = frozenset()
-) -> Iterator[Edit]:
+def remove_lemmas(editor: ModuleEditor, node: Provable, lemmas: Set[str]) -> Iterator[Edit]:
     """Remove the steps that prove the lemmas, and the lemmas from premises and citations."""
-    yield from remove_steps(editor, node, lambda step: get_predicate(step) in lemmas, {*lemmas, *names})
+    yield from remove_steps(editor, node, lambda step: get_predicate(step) in lemmas, lemmas)
     todo = list(list_substeps(node))
     for step in todo:  # grows during the iteration
         todo += list_substeps(step)

@@ -1,4 +1,4 @@
-"""TLC's configuration files: ``Configuration`` is the text, ``Configured`` the instance that it describes.
+"""TLC's configuration files: ``Configuration`` is the text, and ``instance_of`` gives its instance.
 
 Source: L. Lamport, "Specifying Systems", section 14.7.1.
 """

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 from tlaverify.kernel.binders import fresh
@@ -33,37 +33,6 @@ from tlaverify.models.systems.read import read_system, system_of
 from tlaverify.models.systems.system import TransitionSystem
 
 
-@dataclass(frozen=True, slots=True)
-class Configured:
-    """An instance, and the formulas that its configuration names.
-
-    constraints         states in which one of them is false are not explored.
-    action_constraints  steps for which one of them is false are not taken.
-    """
-
-    instance: Instance
-    invariants: tuple[Term, ...]
-    constraints: tuple[Term, ...]
-    action_constraints: tuple[Term, ...]
-
-
-def configured(module: ModuleInfo, configuration: Configuration, place: Place) -> Configured:
-    """The module's instance for a TLC configuration.
-
-    place  the place of the configuration, for messages about it.
-
-    Raises DiagnosticError if the configuration does not fit the module.
-    """
-    reader = _Names(module, place, configuration.lines)
-    return Configured(
-        instance_of(system_of_model(module, configuration, place), configuration, place),
-        *(
-            tuple(ref(reader.definition(n).symbol) for n in configuration.named(section))
-            for section in ("invariants", "constraints", "action_constraints")
-        ),
-    )
-
-
 def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
     """The formula that a configuration at ``place`` means by ``name``.  Raises DiagnosticError."""
     definition = _Names(module, place, {}).definition(name)
@@ -75,7 +44,7 @@ def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
 def instance_of(
     system: TransitionSystem, configuration: Configuration, place: Place, reach: Reach | None = None
 ) -> Instance:
-    """The system's instance with the constants of the configuration; see ``configured``."""
+    """The system's instance with the constants of the configuration.  Raises DiagnosticError."""
     module = system.module
     reader = _Names(module, place, configuration.lines)
     reader.require_one_meaning(configuration)
