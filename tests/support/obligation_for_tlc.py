@@ -21,7 +21,7 @@ from tlaverify.explain.counterexample.names import chosen_names, field_order, mo
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc_names import TlcNames
-from tlaverify.explain.render.trace_tlc import TlcModule, atoms_of
+from tlaverify.explain.render.trace_tlc import TlcModule
 from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import children, expand_call, map_children, subterms, with_symbols
@@ -46,7 +46,7 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Machine
-from tlaverify.models.evaluate.values import ORDER, Model, Undefined, Value, to_text
+from tlaverify.models.evaluate.values import ORDER, Model, Undefined, Value, atoms_of, to_text
 
 _STANDARD: Final = frozenset({"Naturals", "Integers", "Sequences", "FiniteSets", "TLC"})
 _RESERVED: Final = frozenset(

@@ -7,7 +7,7 @@ its label.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, RefusedUnit, TheoremUnit, UseHideUnit
@@ -24,6 +24,14 @@ def step_names(steps: Sequence[ast.Step]) -> tuple[str, ...]:
     ``<1>2`` for a named step, ``<1>#3`` for an unnamed step in third place, ``<1>QED`` for QED.
     """
     return tuple(_step_name(step, number) for number, step in enumerate(steps, 1))
+
+
+def walk_steps(name: str, node: ast.Theorem | ast.Step) -> Iterator[tuple[str, ast.Theorem | ast.Step]]:
+    """The node with the id ``name``, and each step below it with its id, in the order of the text."""
+    yield name, node
+    steps = node.proof.steps if isinstance(node.proof, ast.Steps) else ()
+    for own, step in zip(step_names(steps), steps, strict=True):
+        yield from walk_steps(f"{name}!{own}", step)
 
 
 def _step_name(step: ast.Step, number: int) -> str:

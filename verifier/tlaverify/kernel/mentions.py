@@ -25,6 +25,12 @@ def reached(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> 
                     todo.append(definitions[t.op].body)
 
 
+def reached_subterms(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The subterms of all that is ``reached``."""
+    for whole in reached(terms, definitions):
+        yield from subterms(whole)
+
+
 def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = None) -> dict[Symbol, None]:
     """The operators, constants and variables that are applied in the term, in the order of the text.
 

@@ -104,7 +104,7 @@ class Outcome:
 
 
 def text_digest(text: str) -> str:
-    """sha256 of a query's text, hexadecimal."""
+    """sha256 of a text, hexadecimal."""
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 

@@ -24,6 +24,7 @@ from tlaverify.check.session.consistency import (
 )
 from tlaverify.check.session.results import TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.solvers.schedule.record import position_of
 
 if TYPE_CHECKING:
@@ -110,8 +111,6 @@ def with_consistency(
 
 def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Result]) -> bool:
     """Whether the theorem is proved, and false by itself like ``1 = 2``."""
-    from tlaverify.kernel.mentions import reached
-    from tlaverify.kernel.rewrite import subterms
     from tlaverify.kernel.term import Bind, Binder, Term
     from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
@@ -119,7 +118,7 @@ def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Resul
     statement = theorem.statement
     if not isinstance(statement, Term):
         return False
-    parts = (part for whole in reached([statement], owner.definitions) for part in subterms(whole))
+    parts = reached_subterms([statement], owner.definitions)
     if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in parts):
         return False  # an ASSUME may say what is chosen
     if truth(statement, Interpretation({}, definitions=owner.definitions, steps=_MAX_STEPS)) is not False:

@@ -13,7 +13,7 @@ import signal
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -25,7 +25,7 @@ from tlaverify.check.session.results import Run
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax import ast
-from tlaverify.obligations.outline import step_names
+from tlaverify.obligations.outline import walk_steps
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Confirmation
 
@@ -101,9 +101,11 @@ def confirmed_by_tlapm(run: Run, project: Project, options: Options) -> Run:
             proved := [r for r in proved if r.place.path == module.info.source.path]
         ):
             continue
-        steps = dict(
-            pair for t in module.info.theorems for pair in _step_spans(f"{module.name}!{t.id}", t.node)
-        )
+        steps = {
+            name: node.span
+            for t in module.info.theorems
+            for name, node in walk_steps(f"{module.name}!{t.id}", t.node)
+        }
         lines = module.info.source.text.split("\n")
         spans = [_in_bytes(steps.get(r.step, r.place), lines) for r in proved]
         last = max(span.end_line - (span.end_column == 1) for span in spans)
@@ -122,14 +124,6 @@ def confirmed_by_tlapm(run: Run, project: Project, options: Options) -> Run:
                 earlier if earlier and (earlier.reason or earlier.disagrees) else second
             )
     return with_confirmations(run, found)
-
-
-def _step_spans(name: str, node: ast.Theorem | ast.Step) -> Iterator[tuple[str, ast.Span]]:
-    """The span of the step and of each step below it, by their ids."""
-    yield name, node.span
-    steps = node.proof.steps if isinstance(node.proof, ast.Steps) else ()
-    for own, step in zip(step_names(steps), steps, strict=True):
-        yield from _step_spans(f"{name}!{own}", step)
 
 
 def _in_bytes(span: ast.Span | Place, lines: Sequence[str]) -> ast.Span:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
@@ -19,7 +18,7 @@ from tlaverify.check.session.transcript import (
     Transcript,
     Tried,
 )
-from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, word
+from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, text_digest, word
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.result import Attempt, Result
 
@@ -67,15 +66,10 @@ def transcribe(
         stopped=run.stopped,
         made=made or Circumstances(),
         sources=tuple(
-            SourceDigest(str(Path(p).absolute()), digest_of(text)) for p, text in sorted(texts.items())
+            SourceDigest(str(Path(p).absolute()), text_digest(text)) for p, text in sorted(texts.items())
         ),
         tested=run.tested,
     )
-
-
-def digest_of(text: str) -> str:
-    """The SHA-256 of a module's text with normalised line ends, hexadecimal."""
-    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
 def _module(module: ModuleRun, goal: Goal, texts: Mapping[str, str]) -> CheckedModule:

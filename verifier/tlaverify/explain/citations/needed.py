@@ -20,7 +20,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit, Unit
 from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import generate
-from tlaverify.obligations.outline import step_names
+from tlaverify.obligations.outline import step_names, walk_steps
 from tlaverify.solvers.minimal import bisect
 
 
@@ -127,17 +127,10 @@ def _backends(obligations: Sequence[Obligation]) -> frozenset[str]:
 def _leaves(module: ModuleInfo) -> Iterator[tuple[str, ast.By]]:
     for unit in module.units:
         if isinstance(unit, TheoremUnit):
-            yield from _leaves_of(unit.node.proof, f"{module.name}!{unit.id}")
+            steps = walk_steps(f"{module.name}!{unit.id}", unit.node)
+            yield from ((name, node.proof) for name, node in steps if isinstance(node.proof, ast.By))
         elif isinstance(unit, NestedUnit):
             yield from _leaves(unit.module)
-
-
-def _leaves_of(proof: ast.Proof | None, step: str) -> Iterator[tuple[str, ast.By]]:
-    if isinstance(proof, ast.By):
-        yield step, proof
-    elif isinstance(proof, ast.Steps):
-        for child, name in zip(proof.steps, step_names(proof.steps), strict=True):
-            yield from _leaves_of(child.proof, f"{step}!{name}")
 
 
 def _module(module: ModuleInfo, proofs: Mapping[str, ast.Proof]) -> ModuleInfo:

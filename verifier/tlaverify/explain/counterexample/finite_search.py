@@ -15,7 +15,7 @@ from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
-from tlaverify.kernel.mentions import mentions_next, reached, symbols_in
+from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Num, Symbol, Term, is_builtin
@@ -128,9 +128,7 @@ def _depends_on_all_next_states(obligation: Obligation) -> bool:
     if not any(mentions_next(fact, obligation.definitions) for fact in facts):
         return False
     terms = terms_of((obligation.goal, *(h.statement for h in obligation.hypotheses)))
-    return any(
-        is_builtin(t, "ENABLED") for whole in reached(terms, obligation.definitions) for t in subterms(whole)
-    )
+    return any(is_builtin(t, "ENABLED") for t in reached_subterms(terms, obligation.definitions))
 
 
 def _search(
@@ -172,7 +170,7 @@ class _FiniteSearch:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
         ``candidates`` scopes from models."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
-        parts = [t for whole in reached((*self.stated, goal), definitions) for t in subterms(whole)]
+        parts = list(reached_subterms((*self.stated, goal), definitions))
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
         chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
         too_large: list[SearchBounds] = []

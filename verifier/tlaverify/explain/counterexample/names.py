@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
@@ -15,7 +15,7 @@ from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.evaluate.frames import Frame
 from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.show import tabulate
-from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, function, pairs
+from tlaverify.models.evaluate.values import Model, Value, atoms_of, replace_models
 
 _NUMBERED = re.compile(r"(.*?)(\d+)\Z")
 
@@ -28,35 +28,17 @@ def reached_in(obligation: Obligation) -> Iterator[Term]:
 
 def rename_model_values(value: Value, names: Mapping[str, str]) -> Value:
     """Rename the model values in a value; its sets are listed explicitly."""
-    return _map_models(tabulate(value), lambda m: Model(names.get(m.name, m.name)))
-
-
-def _map_models(value: Value, change: Callable[[Model], Value]) -> Value:
-    if isinstance(value, Model):
-        return change(value)
-    if isinstance(value, frozenset):
-        return frozenset(_map_models(v, change) for v in ORDER.sorted(value))
-    if isinstance(value, FiniteFunction):
-        return function({_map_models(k, change): _map_models(v, change) for k, v in pairs(value).items()})
-    return value
+    return replace_models(tabulate(value), {Model(old): Model(new) for old, new in names.items()})
 
 
 def models_of(found: Counterexample) -> list[Model]:
     """The model values in the counterexample, in a fixed order."""
-    out: dict[Model, None] = {}
-
-    def note(m: Model) -> Value:
-        out[m] = None
-        return m
-
-    for group in (found.constants, found.state, found.next_state):
-        for value in group.values():
-            _map_models(tabulate(value), note)
+    values = [value for group in (found.constants, found.state, found.next_state) for value in group.values()]
     for table in found.tables.values():
         for args, value in table.items():
-            for v in (*args, value):
-                _map_models(tabulate(v), note)
-    return sorted(out, key=lambda m: (len(m.name), m.name))
+            values += (*args, value)
+    models = {atom for value in values for atom in atoms_of(tabulate(value)) if isinstance(atom, Model)}
+    return sorted(models, key=lambda m: (len(m.name), m.name))
 
 
 def with_short_names(obligation: Obligation, found: Counterexample) -> Counterexample:

@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Level, Symbol
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, Writer
-from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
+from tlaverify.models.evaluate.values import Model, Value, atoms_of
 from tlaverify.models.traces.trace import Trace, chosen_values
 
 _WIDTH: Final = 78
@@ -119,16 +119,3 @@ class _Writer:
 
     def _format_assignment(self, head: str, value: Value, indent: int) -> list[str]:
         return self.layout.assigned(head, rename_model_values(value, self.models), indent)
-
-
-def atoms_of(value: Value) -> Iterator[Value]:
-    """The numbers, strings and model values in a value."""
-    if isinstance(value, frozenset):
-        for v in ORDER.sorted(value):
-            yield from atoms_of(v)
-    elif isinstance(value, FiniteFunction):
-        for k, v in pairs(value).items():
-            yield from atoms_of(k)
-            yield from atoms_of(v)
-    else:
-        yield value

@@ -23,7 +23,7 @@ from typing import Final
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -169,16 +169,8 @@ def context_of_assumptions(
 
 def _mentions_constants(statement: Term | Sequent, context: Obligation) -> bool:
     """Whether the statement mentions a declared constant, directly or through definitions."""
-    seen, todo = set[Symbol](), [statement] if isinstance(statement, Term) else []
-    while todo:
-        for term in subterms(todo.pop()):
-            if isinstance(term, Apply) and term.op not in seen:
-                seen.add(term.op)
-                if term.op.kind is Kind.CONSTANT:
-                    return True
-                if term.op in context.definitions:
-                    todo.append(context.definitions[term.op].body)
-    return False
+    symbols = symbols_in(statement, context.definitions) if isinstance(statement, Term) else ()
+    return any(symbol.kind is Kind.CONSTANT for symbol in symbols)
 
 
 def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation | None:

@@ -10,8 +10,7 @@ from typing import Final
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -225,7 +224,7 @@ def _list_choices(part: Term, system: TransitionSystem, values: _Values) -> Iter
 
 def _evaluate_exactly(term: Term, system: TransitionSystem, values: _Values) -> Value | None:
     """The value, unless TLA+ leaves it open.  The evaluator alone would pick one for a CHOOSE."""
-    terms = (part for whole in reached([term], system.own) for part in subterms(whole))
+    terms = reached_subterms([term], system.own)
     if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in terms):
         return None
     library = {

@@ -20,7 +20,7 @@ from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.kernel.binders import bind, forall, fresh
-from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import beta, conjuncts, map_children, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -67,7 +67,7 @@ def generalise_constants(system: SystemWithExamples, goal: Term) -> list[Term]:
     found += _describe_tables(system, used, examples)
     found += [f for f in list_instantiated_assumptions(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
-    terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
+    terms = list(reached_subterms([system.init, system.next, goal], system.own))
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
     counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))

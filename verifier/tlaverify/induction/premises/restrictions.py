@@ -17,7 +17,7 @@ from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.premises.model_assumptions import holds_in_model, list_instantiated_assumptions
 from tlaverify.induction.problem.additions import as_parsed
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
@@ -201,7 +201,7 @@ class AssumptionFilter:
 
     def _has_checked_type(self, labels: set[str]) -> bool:
         """Whether a check lists these labels, as a type invariant does."""
-        terms = (term for text in reached([self._checks], self._system.own) for term in subterms(text))
+        terms = reached_subterms([self._checks], self._system.own)
         return any(is_builtin(term, "{}") and {*map(Str, labels)} <= {*term.args} for term in terms)
 
     @cached_property

@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -37,7 +37,7 @@ def _may_give_type(part: Term, constant: Symbol, parts: Sequence[Term], system: 
         # This is the type of the left side.  But ``T \subseteq S`` passes the negative numbers of T on to S.
         left = {symbol for symbol in symbols_in(part.args[0], system.own) if symbol.kind is Kind.CONSTANT}
         others = [other for other in parts if other != part and left & symbols_in(other, system.own).keys()]
-        return any(_is_negative(term) for text in reached(others, system.own) for term in subterms(text))
+        return any(_is_negative(term) for term in reached_subterms(others, system.own))
     # ``\A Q, R \in Quorum : Q \cap R # {}`` names nothing that a type could be made of.
     return any(value != ref(constant) for text in texts for value in _list_named_values(text))
 

@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.induction.problem.sites import Site, find_sites
 from tlaverify.induction.problem.walk import walk
 from tlaverify.kernel.binders import bind, exists, forall, fresh, instantiate, lambda_, open_bind
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import beta, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
@@ -106,12 +106,7 @@ def find_choices(texts: tuple[Term, ...], system: TransitionSystem) -> list[Choi
             return term if _has_quantifier(term.body) else None
         return None
 
-    if not any(
-        map(
-            read,
-            (t for text in reached(texts, system.definitions) for t in subterms(text) if isinstance(t, Bind)),
-        )
-    ):
+    if not any(map(read, (t for t in reached_subterms(texts, system.definitions) if isinstance(t, Bind)))):
         return []
     return [
         ChoiceOperator(site, choose)

@@ -8,8 +8,7 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import free_variables
-from tlaverify.kernel.mentions import mentions_next, reached, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
@@ -58,7 +57,7 @@ class DataDependencies:
         return not self._arithmetic.isdisjoint(self.reach([variable]))
 
     def _computes(self, value: Term) -> bool:
-        terms = (t for whole in reached([value], self._definitions) for t in subterms(whole))
+        terms = reached_subterms([value], self._definitions)
         computed = (t for t in terms if isinstance(t, Apply) and t.op.name in _ARITHMETIC)
         return any(t.free or variables_in(t, self._definitions) for t in computed)
 
@@ -78,10 +77,7 @@ class DataDependencies:
             domains = {b.symbol: read(b.domain) for b in term.bounds if b.domain is not None}
             guards.update(*domains.values())
             if any(b.domain is not None and self._computes(b.domain) for b in term.bounds):
-                assigned = map(
-                    find_assigned_variable,
-                    (t for w in reached([term], self._definitions) for t in subterms(w)),
-                )
+                assigned = map(find_assigned_variable, reached_subterms([term], self._definitions))
                 self._arithmetic.update(filter(None, assigned))
             self._visit(term.body, {**bound, **domains}, action)
         elif isinstance(term, Apply) and (variable := find_assigned_variable(term)) is not None:

@@ -13,7 +13,7 @@ from tlaverify.induction.problem.atoms import Template
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.nouns import choose_noun
 from tlaverify.kernel.binders import bind, fresh, instantiate
-from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.states.instance import Instance
@@ -170,7 +170,7 @@ def guess_family_operator_facts(
 
 def _list_operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
     r"""Operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that Next calls with a state-dependent S."""
-    terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
+    terms = reached_subterms([system.next], system.definitions)
     calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
     for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
         known = system.definitions[operator]

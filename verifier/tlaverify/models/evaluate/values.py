@@ -365,3 +365,24 @@ def to_text(value: Value) -> str:
     if isinstance(value, int):
         return str(Decimal(value))  # ``repr`` refuses integers of more than 4,300 digits
     return repr(value)
+
+
+def atoms_of(value: Value) -> Iterator[Value]:
+    """The numbers, strings and model values in a value."""
+    if isinstance(value, frozenset):
+        for v in ORDER.sorted(value):
+            yield from atoms_of(v)
+    elif isinstance(value, FiniteFunction):
+        for k, v in pairs(value).items():
+            yield from atoms_of(k)
+            yield from atoms_of(v)
+    else:
+        yield value
+
+
+def replace_models(value: Value, new: Mapping[Value, Value]) -> Value:
+    if isinstance(value, frozenset):
+        return frozenset(replace_models(element, new) for element in value)
+    if isinstance(value, FiniteFunction):
+        return function({replace_models(k, new): replace_models(v, new) for k, v in pairs(value).items()})
+    return new.get(value, value) if isinstance(value, Model) else value

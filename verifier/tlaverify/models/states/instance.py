@@ -9,7 +9,7 @@ from math import isqrt
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import Operation, charge, uninterrupted
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
@@ -518,7 +518,7 @@ class Instance:
 
         Small terms have overhead, large ones are cut short.
         """
-        nodes = sum(1 for part in reached([term], self.own_definitions) for _ in subterms(part))
+        nodes = sum(1 for _ in reached_subterms([term], self.own_definitions))
         return isqrt(_TYPICAL_NODES * nodes)
 
     def count_calls(self, function: object, calls: int = 1) -> None:

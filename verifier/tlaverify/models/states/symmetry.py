@@ -7,14 +7,12 @@ Source: C. N. Ip and D. L. Dill, "Better verification through symmetry", 1996.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TypeAlias
 
-from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term
-from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, function, pairs
+from tlaverify.models.evaluate.values import ORDER, Model, Value, atoms_of, replace_models
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import Action
@@ -26,16 +24,16 @@ Classes: TypeAlias = list[list[Value]]
 def symmetric_values(instance: Instance, goal: Term) -> Classes:
     """Group the model values that no constant distinguishes. Empty if a CHOOSE may break the symmetry."""
     system = instance.system
-    terms = (t for whole in reached([system.next, goal], system.definitions) for t in subterms(whole))
+    terms = reached_subterms([system.next, goal], system.definitions)
     if any(isinstance(t, Bind) and t.binder is Binder.CHOOSE and t.bounds[0].domain for t in terms):
         return []
     if any(c.arity for c in system.constants):
         return []
     constants = tuple(instance.constants.values())
     classes: Classes = []
-    for value in ORDER.sorted(frozenset(_model_values(constants))):
+    for value in ORDER.sorted(_model_values(constants)):
         for known in classes:
-            if _renamed(constants, {value: known[0], known[0]: value}) == constants:
+            if replace_models(constants, {value: known[0], known[0]: value}) == constants:
                 known.append(value)
                 break
         else:
@@ -71,7 +69,7 @@ def representatives(
 
 def _stabiliser(value: Value, classes: Classes) -> Classes | None:
     """Symmetries that leave the value unchanged; None if a symmetric value comes before it."""
-    inside = frozenset(_model_values(value))
+    inside = _model_values(value)
     flat = isinstance(value, Model) or value == inside
     out: Classes = []
     for known in classes:
@@ -82,19 +80,5 @@ def _stabiliser(value: Value, classes: Classes) -> Classes | None:
     return [c for c in out if len(c) > 1]
 
 
-def _model_values(value: Value) -> Iterator[Value]:
-    if isinstance(value, Model):
-        yield value
-    elif isinstance(value, frozenset | tuple):
-        for part in value:
-            yield from _model_values(part)
-    elif isinstance(value, FiniteFunction):
-        yield from _model_values(tuple(pairs(value).items()))
-
-
-def _renamed(value: Value, names: Mapping[Value, Value]) -> Value:
-    if isinstance(value, frozenset):
-        return frozenset(_renamed(e, names) for e in value)
-    if isinstance(value, FiniteFunction):
-        return function({_renamed(k, names): _renamed(v, names) for k, v in pairs(value).items()})
-    return names.get(value, value)
+def _model_values(value: Value) -> frozenset[Value]:
+    return frozenset(atom for atom in atoms_of(value) if isinstance(atom, Model))

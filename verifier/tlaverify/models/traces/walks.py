@@ -8,9 +8,8 @@ from itertools import islice
 from random import Random
 from typing import Any, Final
 
-from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
-from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
@@ -121,11 +120,7 @@ class Walks:
             return lambda *_: None
 
         # Looking up a path takes less time than the loop of the caller, who pays for that.
-        is_path = not any(
-            isinstance(part, Bind)
-            for whole in reached([term], instance.system.own)
-            for part in subterms(whole)
-        )
+        is_path = not any(isinstance(part, Bind) for part in reached_subterms([term], instance.system.own))
 
         def evaluate(*arguments: Any) -> Value | None:
             if not is_path:

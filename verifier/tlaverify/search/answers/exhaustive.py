@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.mentions import reached
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.term import Bind, Binder, Num, Str, Term, is_builtin
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.results import Check, CheckKind, Status
@@ -37,7 +36,7 @@ def is_settled_by_exploration(exploration: Exploration, system: TransitionSystem
     if any(map(exploration.model.replaces_temporal, formulas)):
         return False
     definitions = {s: d for s, d in system.definitions.items() if s.scope not in _DETERMINATE_MODULES}
-    return not any(_may_choose(term) for text in reached(formulas, definitions) for term in subterms(text))
+    return not any(_may_choose(term) for term in reached_subterms(formulas, definitions))
 
 
 def _may_choose(term: Term) -> bool:

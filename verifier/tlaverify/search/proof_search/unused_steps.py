@@ -5,10 +5,10 @@ Before: ``<1>1. A``, ``<1>2. B``, ``<1> QED BY <1>2``.  After: ``<1>1. B``, ``<1
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
+from tlaverify.check.proofs.rename import numbered
 
 
 def drop_unused_steps(draft: Draft, level: int) -> Draft:
@@ -26,26 +26,9 @@ def drop_unused_steps(draft: Draft, level: int) -> Draft:
             cited.update(_collect_citations(step.proof))
     if len(kept) == 1 and isinstance(kept[0].proof, ByProof):
         return kept[0].proof
-    labels = {s.label: str(n) for n, s in enumerate((s for s in kept if s.label), 1)}
-    names = {f"<{level}>{old}": f"<{level}>{new}" for old, new in labels.items()}
-    return StepsProof(
-        tuple(
-            replace(s, label=labels.get(s.label, ""), proof=s.proof and _rename_citations(s.proof, names))
-            for s in kept
-        )
-    )
+    return numbered(StepsProof(tuple(kept)), level)
 
 
 def _collect_citations(proof: Draft | None) -> set[str]:
     found = () if proof is None else leaves(proof, "")
     return {name for _, leaf in found if isinstance(leaf, ByProof) for name in leaf.facts}
-
-
-def _rename_citations(proof: Draft, names: Mapping[str, str]) -> Draft:
-    if isinstance(proof, StepsProof):
-        return StepsProof(
-            tuple(replace(s, proof=s.proof and _rename_citations(s.proof, names)) for s in proof.steps)
-        )
-    if isinstance(proof, ByProof):
-        return replace(proof, facts=tuple(names.get(f, f) for f in proof.facts))
-    return proof

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.mentions import mentions_next, reached
-from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.mentions import mentions_next, reached_subterms
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Bind,
@@ -66,7 +66,7 @@ def eliminate_enabled(formula: Term, definitions: Mapping[Symbol, Definition]) -
         return unbounded or is_builtin(term, "ENABLED")
 
     def has_opaque(term: Term) -> bool:
-        return any(is_opaque(t) for whole in reached([term], definitions) for t in subterms(whole))
+        return any(is_opaque(t) for t in reached_subterms([term], definitions))
 
     if not has_opaque(formula):
         return formula

@@ -10,8 +10,8 @@ from typing import Final
 
 from tlaverify.induction.problem.choices import choose_extremum
 from tlaverify.kernel.binders import bind, lambda_
-from tlaverify.kernel.mentions import mentions_next, reached, variables_in
-from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, variables_in
+from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -213,9 +213,7 @@ class Reducer:
     def _tabulate_choices(self, formula: Term) -> Iterator[Term]:
         """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""
         definitions = self.system.own
-        calls = (
-            t for whole in reached([formula], definitions) for t in subterms(whole) if isinstance(t, Apply)
-        )
+        calls = (t for t in reached_subterms([formula], definitions) if isinstance(t, Apply))
         found: dict[Apply, None] = {}
         for call in (c for c in calls if len(c.args) == 1 and c.op in definitions):
             body = definitions[call.op].body

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
@@ -20,8 +20,8 @@ from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.program import ModuleInfo
-from tlaverify.obligations.outline import step_names
-from tlaverify.search.repair.statements import Provable, list_substeps
+from tlaverify.obligations.outline import walk_steps
+from tlaverify.search.repair.statements import Provable
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
 from tlaverify.solvers.schedule.result import Result
@@ -82,13 +82,7 @@ class Version:
     @cached_property
     def nodes(self) -> dict[str, Provable]:
         """The theorems and their steps by id, in the order of the text."""
-
-        def walk(name: str, node: Provable) -> Iterator[tuple[str, Provable]]:
-            yield name, node
-            for own, step in zip(step_names(list_substeps(node)), list_substeps(node), strict=True):
-                yield from walk(f"{name}!{own}", step)
-
-        return dict(x for t in self.module.theorems for x in walk(f"{self.module.name}!{t.id}", t.node))
+        return dict(x for t in self.module.theorems for x in walk_steps(f"{self.module.name}!{t.id}", t.node))
 
     def find_id(self, node: Provable) -> str:
         return next(name for name, other in self.nodes.items() if other is node)

@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.kernel.binders import instantiate, open_bind
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -149,7 +148,7 @@ def _list_fixed_domains(system: TransitionSystem) -> Iterator[tuple[str, Term]]:
     used = (s for domain in domains if domain for s in symbols_in(domain, system.own))
     if any(symbol.kind is Kind.CONSTANT for symbol in used):  # then the others are most likely labels
         domains = []
-    for term in (term for text in reached([system.init], system.own) for term in subterms(text)):
+    for term in reached_subterms([system.init], system.own):
         if isinstance(term, Bind) and term.binder is Binder.FUNCTION:
             domains += (bound.domain for bound in term.bounds)
         elif is_builtin(term, "[->]"):

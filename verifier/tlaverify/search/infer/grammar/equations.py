@@ -24,8 +24,8 @@ from tlaverify.induction.problem.finiteness import CARDINALITY, find_cardinality
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import bind, open_bind, placeholder
-from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -106,7 +106,7 @@ def propose_equations(
 
 def list_constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
     """The compound constant terms that the goal compares with, like ``Opening * Cardinality(Accounts)``."""
-    terms = (t for whole in reached([goal], system.own) for t in subterms(whole))
+    terms = reached_subterms([goal], system.own)
     sides = dict.fromkeys(side for t in terms if is_builtin_of(t, ("=", "<=", "<")) for side in t.args)
     return [s for s in sides if not s.free and not isinstance(s, Num) and not variables_in(s, system.own)]
 

@@ -10,9 +10,9 @@ from typing import Final
 from tlaverify.induction.problem.atoms import Template, read_off
 from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.induction.problem.walk import walk
-from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
-from tlaverify.kernel.rewrite import expand_call, map_children, subterms
+from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -115,8 +115,7 @@ def propose_constant_relations(
     found = list(_list_predicates(system, texts, Members(TypeStructure(system.definitions), types)))
     found += [
         Template(t)
-        for whole in reached(texts, system.definitions)
-        for t in subterms(whole)
+        for t in reached_subterms(texts, system.definitions)
         if is_builtin_of(t, RELATIONS) and not t.free
     ]
     for formula in dict.fromkeys(found):

@@ -10,8 +10,8 @@ from typing import Final
 
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term
@@ -69,7 +69,7 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
 
 def list_numerals(texts: Sequence[Term], system: TransitionSystem) -> list[int]:
     """The numerals and powers in the texts and their definitions, in ascending order."""
-    terms = (term for whole in reached(texts, system.own) for term in subterms(whole))
+    terms = reached_subterms(texts, system.own)
     meaning = Interpretation(definitions=system.definitions)
     values = (evaluate_term(t, meaning) for t in terms if isinstance(t, Num) or is_builtin(t, "^"))
     return sorted({value for value in values if isinstance(value, int) and value < _NUMERALS.stop})

@@ -7,8 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from tlaverify.induction.problem.problem import Problem
-from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.term import Symbol, Term, conjunction, is_builtin
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.states.constants import small_instances
@@ -116,8 +115,7 @@ def find_dimensions(problem: Problem, sequences: bool, counts: bool) -> Dimensio
 def list_subterms(problem: Problem) -> Iterator[Term]:
     """All subterms of the specification and the types, also in definitions."""
     system = problem.system
-    for whole in reached((system.init, system.next, *problem.typing.types.values()), system.definitions):
-        yield from subterms(whole)
+    return reached_subterms((system.init, system.next, *problem.typing.types.values()), system.definitions)
 
 
 def _list_smallest(dimensions: Dimensions, _: Size) -> list[Size]:

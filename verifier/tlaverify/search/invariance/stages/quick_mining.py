@@ -9,8 +9,7 @@ from typing import Final
 from tlaverify.induction.engine.turns import Cost, pause, suspend_checkpoints
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.folds import find_folds
-from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Symbol, Term
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
@@ -78,7 +77,7 @@ def _may_need_no_types(run: InferenceRun, mine: Mine) -> bool:
         return False
     paths = (path for variable in own for path in mine.paths.roots[variable].list_descendants())
     has_sequences = any(isinstance(value, tuple) and value for path in paths for _, value in path.values)
-    terms = (term for whole in reached([goal], mine.system.own) for term in subterms(whole))
+    terms = reached_subterms([goal], mine.system.own)
     used = {t.op.name for t in terms if isinstance(t, Apply) and (t.free or variables_in(t, definitions))}
     return used.isdisjoint(_ARITHMETIC) and not (has_sequences and "DOMAIN" in used)
 
