@@ -18,7 +18,6 @@ from tlaverify.check.proofs.rename import renamed_text, renamed_unit
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
 from tlaverify.induction.graph.minimise import check_edits
-from tlaverify.induction.graph.names import name_lemma
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.graph.outline import THEOREMS, InductionLemmas, Outline, StepLemma
 from tlaverify.induction.graph.trials import CellTrials
@@ -163,8 +162,6 @@ class _Entry:
         preferred, comment = "Types" if role is Role.TYPES else unit.name, unit.comment
         if role is Role.GOAL:
             preferred, comment = f"{title}Inv", comment or Comment.RESTATED
-        elif role is Role.LEMMA and not self._proof.graph.is_consequence(unit.name):
-            preferred = name_lemma(formula, self._outline.taken)
         name = self._by_content[canonical(formula)] = self._outline.take_name(preferred)
         self._definitions[name] = ModuleUnit("", name, text, comment=comment)
         return name
