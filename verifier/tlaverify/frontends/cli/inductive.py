@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.frontends.cli.inductive_flags import InductiveFlags
+from tlaverify.kernel.garbage import uncollected
 
 
 def verify_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
     """Check a candidate invariant: a proof or a counterexample for each conjunct and each action."""
-    from tlaverify.frontends.cli.inductive_run import run_inductive
+    with uncollected():  # imports leave no garbage, and take half of a short run
+        from tlaverify.frontends.cli.inductive_run import run_inductive
 
     return run_inductive(selectors, flags)
