@@ -21,10 +21,6 @@ from tlaverify.search.proof_search.find import find_proof
 from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.proof_search.strategies.cases import split_into_disjuncts
-from tlaverify.search.proof_search.strategies.extension import (
-    prove_by_extensionality,
-    state_concatenation_indices,
-)
 from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.simulation import (
     simulate,
@@ -334,38 +330,17 @@ def test_sets_are_finite_by_what_they_are_made_of(
 
 EQUAL = r"""---- MODULE Equal ----
 EXTENDS Integers, Sequences
-THEOREM Lists == ASSUME NEW S, NEW s \in Seq(S), NEW t \in Seq(S) PROVE s = t
-THEOREM Numbers == ASSUME NEW s \in Int, NEW t \in Int PROVE s = t
-THEOREM Rests == ASSUME NEW s, NEW t, NEW u, s \o t = s \o u, NEW i \in Nat PROVE t[i] = u[i]
+THEOREM Rests == \A S : \A s, t, u \in Seq(S) : s \o t = s \o u => t = u
+THEOREM Swapped == \A S : \A s, t, u \in Seq(S) : s \o t = u \o s => t = u
 ====
 """
 
 
-@pytest.mark.parametrize(
-    ("name", "strategy", "expected"),
-    [
-        (
-            "Lists",
-            prove_by_extensionality,
-            ["Len(s) = Len(t)", "ASSUME  NEW i \\in 1..Len(s)\nPROVE   s[i] = t[i]", "QED"],
-        ),
-        ("Numbers", prove_by_extensionality, []),
-        (
-            "Rests",
-            state_concatenation_indices,
-            ["t[i] = (s \\o t)[Len(s) + i]", "u[i] = (s \\o u)[Len(s) + i]", "QED"],
-        ),
-    ],
-)
-def test_equal_by_their_elements(tmp_path: Path, name: str, strategy: Strategy, expected: list[str]) -> None:
+@pytest.mark.parametrize(("name", "true"), [("Rests", True), ("Swapped", False)])
+def test_equal_by_their_elements(tmp_path: Path, name: str, true: bool, answers: SqliteCache) -> None:
     path = tmp_path / "Equal.tla"
     path.write_text(EQUAL, encoding="utf-8")
-    theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == f"Equal!{name}")
-    options = Options(jobs=1)
-    with WorkerPool(options) as pool:
-        (obligation,) = obligations_of_draft(theorem, OpenLeaf())
-        problem = Subgoal(theorem, obligation, (), BudgetedProver(options, pool, budget=5.0))
-        assert [s.statement for steps in strategy(problem) for s in steps.steps] == expected
+    assert found(path, name, answers)[1] == true
 
 
 QUEUES = r"""---- MODULE Queues ----

@@ -39,10 +39,6 @@ from tlaverify.search.proof_search.strategies.abduction import prove_from_failin
 from tlaverify.search.proof_search.strategies.bridges import propose_bridges
 from tlaverify.search.proof_search.strategies.cases import split_into_actions, split_into_disjuncts
 from tlaverify.search.proof_search.strategies.constructions import try_constructions, try_picks
-from tlaverify.search.proof_search.strategies.extension import (
-    prove_by_extensionality,
-    state_concatenation_indices,
-)
 from tlaverify.search.proof_search.strategies.fair_simulation import prove_fair_simulation
 from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
@@ -103,8 +99,6 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     prove_by_inner_recursion,
     prove_by_induction,
     split_into_parts,
-    prove_by_extensionality,
-    state_concatenation_indices,
     induct_over_sequences,
     try_picks,
     prove_from_failing_case,
