@@ -57,7 +57,6 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-horizon": _Strategy(_DEF, Splitting(horizon=True)),
     "typed-inl": _Strategy(_INLINE),
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
-    "typed-inl-split": _Strategy(_INLINE, _BY_CONJUNCT),
     "untyped": _Strategy(_UNTYPED),
     "untyped-horizon": _Strategy(_UNTYPED, Splitting(horizon=True)),
     "untyped-wide": _Strategy(_UNTYPED, Splitting(horizon=True, wide=True)),

@@ -173,7 +173,7 @@ def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:
         ["." + ",." * 5000, "AAAA" * 5000],
         ["".join(chance.choice("abcdXYZ019-_.,") for _ in range(60)) for _ in made],
         ["(assert false)", "\0"],
-        ["@no such pass", "@typed long"],
+        ["@no such pass", "@untyped long"],
         ["@counterexample", "@ptl"],
     ]
     for drill in drills:
