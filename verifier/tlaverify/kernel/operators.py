@@ -165,9 +165,6 @@ RELATIONS: Final = _names(
 NUMBERS: Final = _names(lambda o: o.gives == "number")
 SEQUENCES: Final = _names(lambda o: o.gives == "sequence")
 
-SETS: Final = _names(lambda o: o.gives == "set" and o.takes)
-"""Operators that build a set from their arguments."""
-
 BUILDERS: Final = _names(lambda o: o.infinite and o.takes)
 """Sets that contain everything built from elements of other sets: ``SUBSET S``, ``[S -> T]``, ``S \\X T``."""
 
