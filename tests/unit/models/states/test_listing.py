@@ -241,3 +241,16 @@ Init == x = {}
 Next == x' = Orders({1, 2})"""
     )
     assert found.instance.explore(10).states == [(frozenset(),), (frozenset({(1, 2), (2, 1)}),)]
+
+
+def test_a_deeply_nested_formula_gets_only_the_states_that_it_reads(listed: Listed) -> None:
+    def nest(name: str) -> str:
+        return "(1 + " * 80 + name + ")" * 80
+
+    found = listed(
+        "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x\n"
+        f"Plus(n) == {nest('n')}\nSmall == {nest('x')} < 83 /\\ Plus(x) < 83",
+        "CONSTRAINT Small",
+    )
+    is_small = found.instance.predicate(found.constraints[0])
+    assert is_small((2,)) and not is_small((3,))

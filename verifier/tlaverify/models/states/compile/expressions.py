@@ -477,7 +477,9 @@ class TermCompiler:
             return None
         free = [s for s in here.bound if s in term.free]
         given = [here.bound[s] for s in free]
-        now, after = here.now.text or "None", "None" if here.after is None else here.after.text
+        reads = self.facts.reads(term)  # the calling function may lack a state that is not read
+        now = here.now.text if reads.now and here.now.text else "None"
+        after = here.after.text if reads.after and here.after is not None else "None"
         name = self.fresh("d")
         inner = self.whole_step({s: v.named(self.fresh("p")) for s, v in zip(free, given, strict=True)})
         params = ["S", "T", *(v.text for v in inner.bound.values())]
