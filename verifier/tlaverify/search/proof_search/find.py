@@ -45,10 +45,6 @@ from tlaverify.search.proof_search.strategies.constructions import (
     try_picks,
 )
 from tlaverify.search.proof_search.strategies.enabling import spell_out_fairness
-from tlaverify.search.proof_search.strategies.extension import (
-    prove_by_extensionality,
-    state_concatenation_indices,
-)
 from tlaverify.search.proof_search.strategies.fair_simulation import prove_fair_simulation
 from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
@@ -110,8 +106,6 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     prove_by_inner_recursion,
     prove_by_induction,
     split_into_parts,
-    prove_by_extensionality,
-    state_concatenation_indices,
     induct_over_sequences,
     try_picks,
     prove_from_failing_case,
