@@ -118,7 +118,9 @@ def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Resul
     statement = theorem.statement
     if not isinstance(statement, Term):
         return False
-    parts = reached_subterms([statement], owner.definitions)
+    # The standard modules choose only what is unique, such as a cardinality.
+    choosing = {s: own for s, own in owner.definitions.items() if s.scope not in ("FiniteSets", "Sequences")}
+    parts = reached_subterms([statement], choosing)
     if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in parts):
         return False  # an ASSUME may say what is chosen
     if truth(statement, Interpretation({}, definitions=owner.definitions, steps=_MAX_STEPS)) is not False:

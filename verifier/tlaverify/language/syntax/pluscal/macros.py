@@ -5,6 +5,7 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final
@@ -127,9 +128,19 @@ def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expressio
 def _is_free(name: str, argument: Expression) -> bool:
     """Whether the argument's first use of the name, apart from fields, does not declare it."""
     words = ["", *argument.words, ""]
+    declares = [False]  # for each open bracket, whether a comma continues a list of bound variables
     for before, word, after in zip(words, words[1:], words[2:], strict=False):
+        if word in ("(", "[", "{", "<<"):
+            declares.append(word == "[" and not re.fullmatch(r"\w+|[\])'!]", before))
+        elif word in (")", "]", "}", ">>") and len(declares) > 1:
+            declares.pop()
+        elif word in ("\\A", "\\E", ":", "|->"):
+            declares[-1] = word in ("\\A", "\\E")
         if word == name and before != "." and after != "|->":
-            is_declared = before in ("{", "[", ",") and after in ("\\in", ":")
+            is_declared = (before == "{" or (before in ("[", ",") and declares[-1])) and after in (
+                "\\in",
+                ":",
+            )
             return not is_declared and before not in ("\\A", "\\E", "CHOOSE", "LET")
     return False
 
