@@ -83,7 +83,6 @@ class Subject:
     step_start  the model's INIT, if it restates the invariant and ``system`` has the module's Init instead.
     initialiser  the text of the formula that ``--cinit`` assumes, if any.
     generated  each ``Gen(n)`` that limits a choice in ``system``.
-    is_model_inherited  whether the model was written for a module that the asked one extends.
     """
 
     program: Program
@@ -96,7 +95,6 @@ class Subject:
     step_start: Term | None = None
     initialiser: tuple[str, ...] = ()
     generated: tuple[str, ...] = ()
-    is_model_inherited: bool = False
 
     @property
     def has_steps_of_model(self) -> bool:
@@ -143,8 +141,7 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         plain = replace(question, overrides=replace(question.overrides, cinit=""))
         return replace(open_subject(plain, workspace, roots), initialiser=(text,))
     try:
-        inherited = _inherit_model(question, own, workspace, roots)
-        model = inherited or find_model(
+        model = _inherit_model(question, own, workspace, roots) or find_model(
             workspace, question.file, roots, question.configuration, question.overrides
         )
         if model is not None:
@@ -165,7 +162,7 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         )
         subject = _build_subject(question, own, None)
         return replace(subject, warnings=(*subject.warnings, ignored))
-    return replace(_build_subject(question, own, model), is_model_inherited=inherited is not None)
+    return _build_subject(question, own, model)
 
 
 def _inherit_model(

@@ -59,10 +59,7 @@ def check_in_model(
     proofs = {} if assumptions is None else {c: exploration.proof(c, assumptions) for c in checks}
     notes: tuple[Diagnostic, ...] = ()
     is_covered = proofs and not any(proof.gap for proof in proofs.values())
-    # A model of another module only lends its constants, so its bound on the numbers is no open question.
-    only_bounds = bool(replaced) and set(replaced) <= {"Nat", "Int"}
-    is_lent = bool(proofs) and subject.is_model_inherited and only_bounds
-    if max_states is None and (is_covered or is_lent) and not has_assertions(context.subject):
+    if max_states is None and is_covered and not has_assertions(context.subject):
         paced = PacedExploration(exploration, MAX_STATES)
         is_slow = any(ranges_over_numbers(check, subject.system) for check in checks)
         paced.explore(_FEW_STATES if is_slow else MAX_STATES, _BRIEF_SECONDS)
@@ -73,17 +70,17 @@ def check_in_model(
     outcome = ModelOutcome(replaced=replaced, warnings=(*exploration.warnings, *notes))
     if violated := tuple(answer for answer in answers if answer.status is Status.VIOLATED):
         return replace(outcome, violated=violated)
-    if failures := [why for answer in answers if (why := _describe_failure(answer, is_lent))]:
+    if failures := [why for answer in answers if (why := _describe_failure(answer))]:
         return replace(outcome, failure=failures[0])
     covered = all(answer.decision.covered for answer in answers)
     return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
 
 
-def _describe_failure(answer: ModelAnswer, is_lent: bool) -> str:
+def _describe_failure(answer: ModelAnswer) -> str:
     """Why the model does not pass the check; empty if it does, or if an unproved candidate is true so far."""
     finding = answer.finding
     if answer.decision.passed:
         return ""
     if finding.status is Status.NOT_CHECKED or finding.coverage.stopped or answer.proof is None:
         return finding.reason or finding.coverage.stopped
-    return "" if is_lent else f"only {finding.coverage.extent} were explored, and {answer.proof.gap}"
+    return f"only {finding.coverage.extent} were explored, and {answer.proof.gap}"
