@@ -75,6 +75,20 @@ def test_a_consequence_is_proved_once_but_not_for_an_action_that_breaks_its_prem
     assert found["exit"] == 11 and found["cells"]["Unique/File"]["status"] != "proved"
 
 
+def test_the_module_may_have_its_own_cardinality(ask: Ask) -> None:
+    edit("Tally.tla", "Cardinality(Hits", "FS!Cardinality(Hits")
+    edit("Tally.tla", ", FiniteSets", "\nFS == INSTANCE FiniteSets\nCardinality(S) == 0")
+    assert ask("Tally.tla -p IndInv")["exit"] == 0
+
+
+def test_a_recursive_predicate_stays_true_only_if_no_link_is_lost(ask: Ask) -> None:
+    found = ask("Chain.tla -p IndInv --write")
+    assert "every size" in found["summary"] and run(["check", found["written"], "--jobs", "1"]) == 0
+    edit("Chain.tla", r"@ \cup {<<k, j>>}", "{<<k, j>>}")
+    found = ask("Chain.tla -p IndInv --budget 0.2")
+    assert found["exit"] in (10, 11) and found["cells"]["IndInv_2/Link"]["status"] != "proved"
+
+
 def test_a_constant_may_be_infinite(ask: Ask) -> None:
     edit("Tally.tla", "CONSTANT Words", "CONSTANT Words\nASSUME Words = Nat \\ {0}")
     assert ask("Tally.tla -p IndInv")["exit"] == 0

@@ -63,6 +63,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("small-cores", PremiseSearch.refine_small_cores, only_large=True),
     # A conjunct that others imply needs one proof, and none for each action.
     Sweep("one-state", PremiseSearch.derive_in_one_state),
+    # No solver finds an induction, and most recursive predicates in invariants just stay true.
+    Sweep("stability", PremiseSearch.prove_by_stability),
     # Counts, sums and queues are easy once a proof has named its processes, and chosen instances for them.
     Sweep("ground", PremiseSearch.instantiate_at_constants),
     # An action changes little, so most cases need only the goal itself.
@@ -79,6 +81,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("next-state", PremiseSearch.assume_next_state),
     # A cell that holds for the constants is probably true, and a large table has slow scopes.
     Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
+    # A consequence of an open cell may be false, or have a proof of its own.
+    Sweep("release", PremiseSearch.release_waiting),
     # Most open cells are false or lack a premise, and a small counterexample shows which.
     Sweep("first-scope", PremiseSearch.refine_in_first_scope),
     # A cell that is still open may need an empty set, or a third element or number.

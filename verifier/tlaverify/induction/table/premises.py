@@ -71,7 +71,8 @@ class PremiseSearch:
     def __post_init__(self) -> None:
         self._graph, self._search = self.builder.graph, self.fixed.search
         self._wasted: float | None = None  # None while the attempts are cheap
-        self._waiting: list[CellKey] = []
+        self._consequences: list[CellKey] = []
+        self._waiting: list[CellKey] = []  # these get no other attempt
         self._all = tuple(self._graph.rows)
         self._columns = range(self._graph.stuttering_column + 1)
         self._graph.plans.update({CellKey(name, i): CellPlan() for name in self._all for i in self._columns})
@@ -208,16 +209,24 @@ class PremiseSearch:
         if not self.options.only:
             self._try_ground(self._ground.derive_in_one_state)
             rows = set(filter(self._ground.is_consequence, self._all))
-            self._waiting += [key for key in self.list_open() if key.conjunct in rows and key.column != INIT]
+            self._consequences = self._waiting = [
+                key for key in self.list_open() if key.conjunct in rows and key.column != INIT
+            ]
 
     def prove_waiting(self) -> None:
         """Prove the cells of the conjuncts that others imply, for each action that preserves those."""
-        for key in reversed(self._waiting):  # an earlier consequence may rest on a later one
-            if key not in self._graph.proved:
+        for key in reversed(self._consequences):  # an earlier consequence may rest on a later one
+            if not self._graph.find_proved_plan(key) and key not in self.fixed.refuted:
                 self._try_in_turn(self._ground.derive_in_one_state, [key])
+
+    def release_waiting(self) -> None:
+        self._waiting = []
 
     def instantiate_at_constants(self) -> None:
         self._try_ground(self._ground.instantiate_at_constants)
+
+    def prove_by_stability(self) -> None:
+        self._try_ground(self._ground.prove_by_stability)
 
     def split_into_cases(self) -> None:
         self._try_ground(self._ground.split_into_cases)

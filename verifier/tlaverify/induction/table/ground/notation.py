@@ -16,6 +16,7 @@ from tlaverify.induction.graph.cells import CellPlan
 from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.trials import CellTrials, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact
+from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import beta, canonical, expand_call, subterms
@@ -93,7 +94,9 @@ class Notation:
         return tuple(ref(placeholder(self.pick_name(f"{stem}{n}"))) for n in range(1, count + 1))
 
     def add_units(self, units: Iterable[ModuleUnit], *libraries: str) -> None:
-        self._scope.add_units(units, *libraries)
+        """``libraries`` are the modules that they extend, as far as the user's names allow that."""
+        usable = (name for name in libraries if name != "FiniteSets" or find_cardinality(self.system))
+        self._scope.add_units(units, *usable)
 
     def add_lemma(self, preferred: str, statement: str, proof: Draft, *libraries: str) -> str:
         name = self.take_name(preferred)

@@ -18,6 +18,7 @@ from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.ground.claim import Claim, Reach
 from tlaverify.induction.table.ground.laws import Breadth
 from tlaverify.induction.table.ground.proof import GroundProof, Tactic
+from tlaverify.induction.table.ground.recursion import prove_by_stability
 from tlaverify.induction.table.ground.theory import Theory
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol
@@ -70,6 +71,9 @@ class GroundSearch:
 
     def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
         return self._prove(self._state_claim(key), (_INSTANCES, *_COUNTING, _MONOTONY))
+
+    def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
+        return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)
 
     def split_into_cases(self, key: CellKey) -> Iterator[CellPlan]:
         claim = self._state_claim(key)

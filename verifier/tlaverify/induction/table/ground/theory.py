@@ -16,6 +16,8 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.facts.sums import add_scope, quantify_theorem
 from tlaverify.induction.graph.facts.writer import read_template
 from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.induction.problem.folds import ELEMENT, FoldCall
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.ground.forms import Forms
@@ -51,6 +53,8 @@ class Theory:
         self.citations: Final[dict[Symbol, ByProof]] = {}
         self._sums: Final[dict[Term, Laws]] = {}
         self._variables: Final = {name: pick_unused_name(name, builder.scope.taken) for name in _VARIABLES}
+        for symbol in (CARDINALITY, IS_FINITE):  # the module may know them only through a named instance
+            self._variables.update((symbol.name, name) for name in builder.scope.name_symbols([symbol]))
 
     @property
     def folded(self) -> set[Symbol]:

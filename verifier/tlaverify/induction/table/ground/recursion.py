@@ -1,0 +1,111 @@
+r"""Prove by induction that an action keeps a recursive predicate true, such as ``SafeAt(b, v)`` in Paxos.
+
+The predicate has the form ``LET F[k \in Nat] == ... F[j] ... IN F[b]``.  The cell leaves it folded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator
+from dataclasses import replace
+from itertools import chain
+
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.template import template_units
+from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.facts.writer import read_template
+from tlaverify.induction.problem.sites import Site, find_sites
+from tlaverify.induction.table.ground.notation import Notation
+from tlaverify.induction.table.ground.variants import is_explicit_function
+from tlaverify.kernel.binders import instantiate, lambda_, open_bind, open_lambda
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.rewrite import children, map_children
+from tlaverify.kernel.term import Apply, Bind, Bound, Lambda, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.recursion.facts import is_recursive_function
+
+
+def prove_by_stability(notation: Notation, key: CellKey, premises: tuple[str, ...]) -> Iterator[CellPlan]:
+    """Yield a plan that cites a lemma for each recursive predicate of the conjunct, if there are any."""
+    builder, plan = notation.builder, CellPlan(premises)
+    goal = builder.graph.rows[key.conjunct].formula
+    found = find_sites([goal], notation.system.own, lambda term: _unroll(term, notation))
+    sites = {site.term.op: site for site in found if isinstance(site.term, Apply)}
+    if not sites or key.column == INIT:
+        return
+    cell = builder.state_cell(key, plan)
+    cited = notation.cite_assumptions(builder.list_terms(key, plan), sites)
+    cited = replace(cited, definitions=deduplicate((*premises, *cited.definitions)))
+    given = AND.join((*premises, cell.action))
+    lemmas = [_add_lemmas(notation, site, given, cited, folded=sites) for site in sites.values()]
+    if all(map(notation.is_proved, chain.from_iterable(lemmas))):
+        proof = replace(cited, facts=(*(stays for _, stays in lemmas), *cited.facts))
+        name = notation.add_lemma(f"{key.conjunct}Kept", cell.statement, proof)
+        if notation.is_proved(name):
+            yield replace(plan, assumptions=notation.list_assumptions(name), draft=ByProof((name,)))
+
+
+def _unroll(call: Term, notation: Notation) -> tuple[int, Lambda] | None:
+    """The place of the argument that decreases, and the definition as if the operator called itself."""
+    if not isinstance(call, Apply) or not call.args or call.op not in notation.system.own:
+        return None
+    if any(isinstance(argument, Lambda) for argument in call.args):
+        return None
+    params, body = open_lambda(notation.system.own[call.op].operator, rigid=True)
+    arguments: list[Term] = [*map(ref, params)]
+    applied = unfold_head(body, {})
+    if not is_builtin(applied, "APPLY") or applied.args[1] not in arguments:
+        return None
+    choice, number = applied.args
+    if not isinstance(choice, Bind) or not is_recursive_function(choice):
+        return None
+    itself, function = children(open_bind(choice)[1])
+    if not is_explicit_function(function) or not is_formula(function.body):
+        return None
+
+    def call_operator(term: Term) -> Term:
+        if is_builtin(term, "APPLY") and term.args[0] == itself:
+            return Apply(call.op, tuple(term.args[1] if own == number else own for own in arguments))
+        return map_children(term, call_operator)
+
+    operator = lambda_(params, call_operator(instantiate(function, [number])))
+    return None if operator.free else (arguments.index(number), operator)
+
+
+def _add_lemmas(
+    notation: Notation, site: Site, given: str, cited: ByProof, folded: Container[Symbol]
+) -> tuple[str, str]:
+    unrolled = _unroll(site.term, notation)
+    assert unrolled is not None
+    assert isinstance(site.term, Apply)
+    (place, operator), symbol = unrolled, site.term.op
+    params = notation.make_parameters(symbol.arity)
+    call, body = Apply(symbol, params), Apply(notation.define(f"{symbol.name}Body", operator), params)
+    domains: dict[Term, Term] = {
+        ref(b.symbol): b.domain for b in site.scope if b.domain and notation.is_constant(b.domain)
+    }
+    others = [Bound(param.op, domains.get(own)) for param, own in zip(params, site.term.args, strict=True)]
+    number = Bound(others.pop(place).symbol, builtin("Nat"))
+
+    rules, unfolds, stays = (notation.take_name(symbol.name + word) for word in ("Rules", "Unfolds", "Stays"))
+    words = {
+        "Unfolds": unfolds,
+        "Stays": stays,
+        "GeneralNatInduction": f"{rules}!GeneralNatInduction",
+        "P": notation.pick_name("Kept"),
+        "m": notation.pick_name("lower"),
+        "n": number.symbol.name,
+        "ALL": r" : \A ".join(notation.print_new(bound).removeprefix("NEW ") for bound in (*others, number)),
+        "CALL": notation.print(call),
+        "BODY": notation.print(body),
+        "RECURSION": ", ".join(notation.list_definitions([body])),
+        "GIVEN": given,
+        "DECLARED": ", ".join([given, *map(notation.print_new, others)]),
+        "FACTS": ", ".join(["<1>1", *cited.facts]),
+        "DEFINITIONS": ", ".join(
+            deduplicate((*cited.definitions, *notation.list_definitions([body], folded)))
+        ),
+    }
+    instance = ModuleUnit("", rules, "INSTANCE NaturalsInduction", instance_of="NaturalsInduction")
+    notation.add_units([instance, *template_units(read_template("stable"), words)], "Naturals")
+    return unfolds, stays
