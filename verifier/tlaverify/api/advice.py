@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -47,8 +47,9 @@ class EarlyHints(Observer):
         self._observer.warn(diagnostics)
 
     def _suggest(self, postponed: Sequence[Obligation]) -> None:
-        for obligation, missing in self._search.find_quickly(postponed):
-            self._observer.on_hint(f"still trying {obligation.step}; {missing.advice()}")
+        with suppress(Exception):  # a defect here must not end a run that may still pass
+            for obligation, missing in self._search.find_quickly(postponed):
+                self._observer.on_hint(f"still trying {obligation.step}; {missing.advice()}")
 
 
 class Advice:

@@ -114,3 +114,15 @@ def test_many_steps_get_their_hints_before_their_verdicts(loaded: str, tmp_path:
     for n in range(4):
         assert f"still trying Many!T{n}; it is proved with this cited too, add: DEF D{n}" in done.stderr
         assert f"hint: Many!T{n} is proved with this cited too, add: DEF D{n}" in done.stdout
+
+
+def test_a_suggested_step_may_cite_a_theorem(loaded: str, tmp_path: Path) -> None:
+    steps = "<1>1. <<A>> = <<B>> BY Same\n<1>2. B = A OBVIOUS\n<1> QED BY <1>2"
+    text = f"A == 1\nB == 1\nLEMMA Same == A = B BY DEF A, B\nTHEOREM T == B = A\n{steps}"
+    (tmp_path / "Cites.tla").write_text(f"---- MODULE Cites ----\n{text}\n====\n", encoding="utf-8")
+    done = subprocess.run(
+        [loaded, "check", "Cites!T!<1>2", "--no-cache", "--jobs", "1"],
+        cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
+    )  # fmt: skip
+    assert done.returncode == 11, done.stderr
+    assert "add: <1>1" in done.stdout

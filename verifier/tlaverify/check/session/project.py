@@ -118,7 +118,8 @@ class SelectedModule:
         if not self.cited:
             return self.theorems
         place = {outline.id: n for n, outline in enumerate(self.outlines)}
-        return tuple(sorted((*self.theorems, *self.cited), key=lambda t: place[t.outline.id]))
+        last = len(place)  # for a single step that is checked as a fact to suggest
+        return tuple(sorted((*self.theorems, *self.cited), key=lambda t: place.get(t.outline.id, last)))
 
     @property
     def files(self) -> tuple[str, ...]:
