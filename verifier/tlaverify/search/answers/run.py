@@ -540,7 +540,12 @@ class _Session:
         if check.kind is CheckKind.PROPERTY:
             least = self._options.budget * _LEAST_PROPERTY_SECONDS
             return replace(job, least_seconds=least, extend_patience=self._extend_patience)
-        return job
+        return replace(job, extend_patience=self._repay_early_turns)
+
+    def _repay_early_turns(self) -> float:
+        """A late proof renews the patience.  The invariants must not lose that because it came early."""
+        is_proved = any(map(self._is_about_steps, self._proofs))
+        return self._options.budget * _PATIENCE if is_proved else 0.0
 
     def _is_about_steps(self, check: Check) -> bool:
         """Whether the check is ``[][A]_v``.  That often needs no lemma, so it gets an early turn."""
