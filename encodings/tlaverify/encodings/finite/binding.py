@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import product
 from math import prod
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import make_function
@@ -21,7 +21,7 @@ from tlaverify.encodings.finite.symbolic import (
     TooLarge,
     or_undefined,
 )
-from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.term import Apply, Bind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.values import Value
 
@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
 T = TypeVar("T")
+_WELL_DEFINED: Final = "each recursive function is well defined"
 
 
 def ground_filter(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symbolic | None:
@@ -93,13 +94,22 @@ def ground_function(
             table[key] = None
             table[key] = or_undefined(grounder.value(term.body, bind_row(term, arguments[key], env), frame))
         if table[key] is None:  # then the equation may have no solution, and TLA+ says nothing of any value
-            grounder.cut("each recursive function is well defined")
+            grounder.cut(_WELL_DEFINED)
         return or_undefined(table[key])
 
     if itself is not None:
+        if _is_used_whole(itself, term.body):  # ``compute`` would not see such a cycle
+            grounder.cut(_WELL_DEFINED)
         env = {**env, itself: RecursiveFunction(domain, compute)}
     made = make_function({key: compute(key) for key in domain}, domain)
     return grounder.combine.restrict(made, grounder.circuit.and_(defined for _, defined in columns))
+
+
+def _is_used_whole(function: Symbol, term: Term) -> bool:
+    """Whether the term does anything with the function but apply it."""
+    if is_builtin(term, "APPLY") and term.args[0] == ref(function):
+        return any(_is_used_whole(function, argument) for argument in term.args[1:])
+    return term == ref(function) or any(_is_used_whole(function, child) for child in children(term))
 
 
 def bind_row(term: Bind, row: Sequence[Symbolic], env: Env) -> Env:

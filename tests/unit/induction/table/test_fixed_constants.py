@@ -245,3 +245,46 @@ def test_the_gate_notices_a_narrower_initialiser(tmp_path: Path, monkeypatch: py
     assert run(["ledger", "update", "--jobs", "1"]) == 0
     edit("M.tla", "1..100", "1..20")
     assert run(["ledger", "check", "--jobs", "1"]) == 13
+
+
+@pytest.mark.parametrize(("value", "inner", "code"), [("1 + a - b", "1..2", 10), ("b", "7..8", 0)])
+def test_splitting_an_action_captures_no_parameter(ask: Ask, value: str, inner: str, code: int) -> None:
+    text = rf"""Init == x = 1
+Send(a, b) == x' = {value}
+Drop(a, b) == x' = 1
+Talk(q) == \E p \in {inner} : Send(p, q) \/ Drop(p, q)
+Next == \E p \in 1..2 : x = 1 /\ Talk(p)
+Inv == x \in {{1, 2}}"""
+    assert ask(f"{write(text)} --fixed-constants")["exit"] == code
+
+
+STEPS = r"""Init == x = 0
+Stay == x' = 0
+Idle == x' = x
+Good == Stay \/ Idle
+Bad == x' = 1
+First(a, b) == a
+Either(a, b) == a \/ b
+Inv == x \in {0}
+Next == """
+
+
+@pytest.mark.parametrize(
+    ("relation", "replacement"),
+    [("First(Good, Bad)", "First <- Either"), (r"Good \/ (x = 5 /\ Good)", "Good <- Bad")],
+)
+def test_a_replacement_above_the_actions_counts(ask: Ask, relation: str, replacement: str) -> None:
+    assert ask(f"{write(STEPS + relation, replacement + ' INVARIANT Inv')} --fixed-constants")["exit"] == 10
+    assert run(["check", "M.tla", "--jobs", "1"]) == 10
+
+
+def test_an_operator_that_combines_actions_is_expanded(ask: Ask) -> None:
+    assert ask(write(STEPS + "Either(Stay, Idle)\nCONSTANT N"))["exit"] == 0
+
+
+def test_a_function_that_compares_itself_may_have_no_value(ask: Ask) -> None:
+    text = r"""f[i \in {1}] == IF f = <<0>> THEN 1 ELSE 0
+Init == x = 1
+Next == x' = f[1]
+Inv == x \in {0, 1}"""
+    assert ask(f"{write(text)} --fixed-constants")["exit"] == 11

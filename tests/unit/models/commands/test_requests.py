@@ -106,6 +106,16 @@ SET = "process (P \\in 1..2)"
         ("", "macro m(v) {with (n = 0) x := v} {a: with (n = 2) m(n)}", 4, "`n`"),
         ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(n)}", 4, "would capture"),
         ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(0 + n)}", 4, "would capture"),
+        ("", r"macro m(v) {await \E j, n \in {0} : v = 0} {a: with (n = 2) m(n)}", 4, "would capture"),
+        ("", r"macro m(v) {await {n \in {0} : v = 0} # {}} {a: with (n = 2) m(n)}", 4, "would capture"),
+        ("", r"macro m(v) {await {v : n \in {0}} = {0}} {a: with (n = 2) m(n)}", 4, "would capture"),
+        ("", r"macro m(v) {await [n \in {0} |-> v][0] = 0} {a: with (n = 2) m(n)}", 4, "would capture"),
+        (
+            "",
+            r"macro m(v) {await \exists n \in {0} : v} {a: with (n = 2) m((\E n : TRUE) /\ n = 0)}",
+            4,
+            "would capture",
+        ),
         (
             "",
             "macro m(v) {await \\E n \\in {0} : v[2]} {a: with (n = 2) m(<<1, n \\in {0}>>)}",

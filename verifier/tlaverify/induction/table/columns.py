@@ -10,12 +10,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.systems.actions import above_actions, disjuncts
+from tlaverify.models.systems.actions import disjuncts
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
@@ -60,7 +60,8 @@ def with_finer_actions(
 ) -> TransitionSystem:
     """Also split through conjunctions, IF and CASE.  Only these definitions are expanded."""
     actions = system.actions
-    if any(symbol not in definitions for symbol in above_actions(system.next, actions, system.definitions)):
+    used = symbols_in(system.next, system.definitions)
+    if any(symbol in system.definitions and symbol not in definitions for symbol in used):
         actions = disjuncts(system.next, definitions, system.place)
     finer = tuple(part for action in actions for part in _split(action, definitions, len(actions) == 1))
     return system if finer == system.actions else replace(system, actions=finer)

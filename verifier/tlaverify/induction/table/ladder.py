@@ -57,8 +57,6 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped-choices", Depth.BRIEF, attempts.encode_choices_without_types),
     # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
-    # The user's theorems have the ideas that solvers lack.
-    Sweep("theorems", PremiseSearch.cite_theorems),
     # A core that was found within bounds may lack a premise, for example if no number can grow.
     Sweep("small-cores", PremiseSearch.refine_small_cores, only_large=True),
     # A conjunct that others imply needs one proof, and none for each action.
@@ -67,6 +65,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("stability", PremiseSearch.prove_by_stability),
     # Counts, sums and queues are easy once a proof has named its processes, and chosen instances for them.
     Sweep("ground", PremiseSearch.instantiate_at_constants),
+    # The user's theorems have the ideas that solvers lack, but each choice of them takes a query.
+    Sweep("theorems", PremiseSearch.cite_theorems),
     # An action changes little, so most cases need only the goal itself.
     Sweep("ground-cases", PremiseSearch.split_into_cases),
     # A large circuit takes seconds, but less than the attempts below.

@@ -318,8 +318,10 @@ class TlcModel:
         if any(level >= Level.ACTION for level in levels) or self.replaces_temporal(system.specification):
             system = with_replacements(system, instance.replaced)
             instance = instance_of(system, configuration, self.place)
-        if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
-            actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
+        # The actions were found by expanding definitions, of any level, that the model may replace.
+        actions = disjuncts(system.next, instance.definitions, system.place)
+        replaces_action = any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants))
+        if replaces_action or actions != disjuncts(system.next, system.definitions, system.place):
             instance = instance_of(replace(system, actions=actions), configuration, self.place)
         return FiniteModel(
             instance,

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from tlaverify.kernel.binders import open_bind, placeholder
-from tlaverify.kernel.mentions import mentions_next, symbols_in
+from tlaverify.kernel.mentions import mentions_next, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import (
@@ -20,6 +20,7 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    conjunction,
     free_name,
     is_builtin,
 )
@@ -65,11 +66,17 @@ def disjuncts(
 
 
 def above_actions(
-    relation: Term, actions: Iterable[Action], definitions: Mapping[Symbol, Definition]
+    relation: Term, actions: Sequence[Action], definitions: Mapping[Symbol, Definition]
 ) -> list[Symbol]:
     """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
     named = {symbol for action in actions for symbol in _list_calls(action.formula)}
     above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
+    # ``Either(A, B)`` is an action, although its operator is constant.
+    terms = reached_subterms([relation], above)
+    calls = (t for t in terms if isinstance(t, Apply) and t.op in definitions and t.op not in named)
+    inside = symbols_in(conjunction([action.formula for action in actions]))
+    combining = [t.op for t in calls if t.op not in inside and mentions_next(t, definitions)]
+    above.update({symbol: definitions[symbol] for symbol in combining})
     return [s for s in symbols_in(relation, above) if s in above]
 
 
@@ -157,7 +164,8 @@ class _Splitter:
 
     def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
         """Split the body of \\E.  The parameters of an action get different names."""
-        taken = {b.symbol.name for b in bounds}
+        # The term may be part of an action, whose parameters must not be captured.
+        taken = {b.symbol.name for b in bounds} | {symbol.name for symbol in term.free}
 
         def parameter(variable: Symbol) -> Symbol:
             name = free_name(variable.name, taken.__contains__, "$")

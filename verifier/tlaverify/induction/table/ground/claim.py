@@ -35,7 +35,7 @@ _MAX_SPLIT: Final = 2
 """So many of the goal's variables are compared with so many parameters of the action."""
 
 
-class Reach(IntEnum):
+class InstanceReach(IntEnum):
     """Which instances of the premises a step gets."""
 
     OWN = auto()
@@ -45,7 +45,7 @@ class Reach(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Claim:
+class CellClaim:
     """The premises and the action imply the goal.  Without a column, all is about one state."""
 
     goal: str
@@ -55,7 +55,7 @@ class Claim:
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class GoalCase:
     """The goal's constants that are parameters of the action, and the conditions on the others."""
 
     aliases: tuple[tuple[Symbol, Term], ...] = ()
@@ -74,7 +74,7 @@ class GroundClaim:
     types     the names of the premises that are assumed whole.  The others have ``premise_forms``.
     """
 
-    def __init__(self, theory: Theory, claim: Claim, typed: Container[str]) -> None:
+    def __init__(self, theory: Theory, claim: CellClaim, typed: Container[str]) -> None:
         self._theory, self._notation, self._claim = theory, theory.notation, claim
         self._is_step, forms = claim.column not in (None, INIT), theory.forms
         self.picks: Final = [] if claim.column is None else forms.restate_action(claim.column)
@@ -124,36 +124,38 @@ class GroundClaim:
         return self._notation.builder.state_cell(CellKey(claim.goal, claim.column), plan).statement
 
     @cached_property
-    def cases(self) -> list[Case]:
-        cases = [Case()]
+    def cases(self) -> list[GoalCase]:
+        cases = [GoalCase()]
         for own in islice(filter(None, map(self._split, self.constants)), _MAX_SPLIT):
-            cases = [Case(a.aliases + b.aliases, a.conditions + b.conditions) for a, b in product(cases, own)]
+            cases = [
+                GoalCase(a.aliases + b.aliases, a.conditions + b.conditions) for a, b in product(cases, own)
+            ]
         return cases
 
-    def _split(self, constant: Bound) -> list[Case]:
+    def _split(self, constant: Bound) -> list[GoalCase]:
         """A message is old or new.  A process is one of the action's parameters, or none."""
         element, domain = ref(constant.symbol), constant.domain
         if is_builtin(domain, "'") and variables_in(find_base(domain, self._notation), {}):
             is_old = builtin("\\in", element, domain.args[0])
-            return [Case((), (is_old,)), Case((), (negation(is_old),))]
+            return [GoalCase((), (is_old,)), GoalCase((), (negation(is_old),))]
         alike = (p for p in self.parameters if self.instantiator.are_alike(constant, p))
         others = [ref(parameter.symbol) for parameter in islice(alike, _MAX_SPLIT)]
-        is_none = Case((), tuple(negation(builtin("=", element, other)) for other in others))
-        return [*(Case(((constant.symbol, other),)) for other in others), is_none] if others else []
+        is_none = GoalCase((), tuple(negation(builtin("=", element, other)) for other in others))
+        return [*(GoalCase(((constant.symbol, other),)) for other in others), is_none] if others else []
 
-    def state_case(self, case: Case, is_early: bool = False) -> Term:
+    def state_case(self, case: GoalCase, is_early: bool = False) -> Term:
         """``is_early``: whether to state the goal for the state before the action."""
         goal = substitute(self.form.call, self._values) if is_early else self.goal
-        if case == Case():
+        if case == GoalCase():
             return goal
         inside = (builtin("\\in", ref(b.symbol), b.domain) for b in self.constants if b.domain)
         return case.apply(builtin("=>", conjunction([*inside, *case.conditions]), goal))
 
-    def choose_instances(self, case: Case, reach: Reach) -> tuple[list[Term], list[Term]]:
+    def choose_instances(self, case: GoalCase, reach: InstanceReach) -> tuple[list[Term], list[Term]]:
         """The instances that get laws, and those that the step assumes."""
         instantiator = self.instantiator
         own = [case.apply(self.form.instantiate(self._values))] if self._claim.goal in self._forms else []
-        if reach is Reach.OWN:
+        if reach is InstanceReach.OWN:
             return own, own
         constants = [b for b in (*self.constants, *self.parameters) if b.symbol not in dict(case.aliases)]
         domains = {bound.symbol: bound.domain for bound in constants}
@@ -162,7 +164,9 @@ class GroundClaim:
         known = [case.apply(self.goal), *own, *self.action]
         matching, plain = self._partition(self._forms.values())
         near = [*own, *instantiator.instantiate_at(plain, constants, known)]
-        stated = near if reach is Reach.CONSTANTS else [*own, *(form.instantiate({}) for form in plain)]
+        stated = (
+            near if reach is InstanceReach.CONSTANTS else [*own, *(form.instantiate({}) for form in plain)]
+        )
         matched = instantiator.match_numbers(matching, constants, [*known, *stated])
         matching, plain = self._partition(self._primed.values())
         later = [form.instantiate({}) for form in plain]

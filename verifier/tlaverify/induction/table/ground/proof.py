@@ -19,7 +19,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.induction.graph.cells import deduplicate
-from tlaverify.induction.table.ground.claim import Case, Claim, GroundClaim, Reach
+from tlaverify.induction.table.ground.claim import CellClaim, GoalCase, GroundClaim, InstanceReach
 from tlaverify.induction.table.ground.forms import Form
 from tlaverify.induction.table.ground.laws import Breadth, LawChoice, Terms
 from tlaverify.induction.table.ground.sets import is_size
@@ -42,7 +42,7 @@ class Tactic:
     is_apart         whether each inclusion between counted sets is a step of its own.
     """
 
-    reach: Reach
+    reach: InstanceReach
     breadth: Breadth
     efforts: tuple[Effort, ...]
     hides_quorums: bool = False
@@ -54,18 +54,18 @@ class Tactic:
 class GroundProof:
     """The attempts at one claim.  ``is_large``: whether a solver has run out of resources in one."""
 
-    def __init__(self, theory: Theory, claim: Claim, typed: Container[str]) -> None:
+    def __init__(self, theory: Theory, claim: CellClaim, typed: Container[str]) -> None:
         self._theory, self._notation = theory, theory.notation
         self._claim = GroundClaim(theory, claim, typed)
         columns = ["Init", *(action.name for action in self._notation.system.actions)]
         suffix = "Follows" if claim.column is None else f"After{columns[claim.column]}"
         self.lemma: Final = LemmaSteps(self._notation, claim.goal + suffix, self._claim.statement)
         self.is_large = self._is_finished = False
-        self._proved_cases: dict[Case, str] = {}
+        self._proved_cases: dict[GoalCase, str] = {}
         self._given = self._open(claim)
         self._typing = [self._state_type(name) for name in self._claim.types]
 
-    def _open(self, claim: Claim) -> list[str]:
+    def _open(self, claim: CellClaim) -> list[str]:
         """Declare the constants.  Returns the steps that every case cites."""
         notation = self._notation
         assumed = [*claim.premises, *(f"{name}'" for name in claim.primed)]
@@ -100,7 +100,7 @@ class GroundProof:
         """Finish the lemma if one of the tactics proves it, or proves each case."""
         if self._is_finished:
             return True
-        cases = self._claim.cases if by_cases else [Case()]
+        cases = self._claim.cases if by_cases else [GoalCase()]
         for case in cases:
             if case not in self._proved_cases and not self._prove_case(case, tactics):
                 return False
@@ -111,7 +111,7 @@ class GroundProof:
             self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
         return True
 
-    def _prove_case(self, case: Case, tactics: Sequence[Tactic]) -> bool:
+    def _prove_case(self, case: GoalCase, tactics: Sequence[Tactic]) -> bool:
         too_large = set()  # more laws would not help a solver that has run out of resources
         for tactic in tactics:
             kind = tactic.reach, tactic.efforts, tactic.hides_quorums
@@ -124,7 +124,7 @@ class GroundProof:
                 too_large.add(kind)
         return False
 
-    def _suits(self, case: Case, tactic: Tactic) -> bool:
+    def _suits(self, case: GoalCase, tactic: Tactic) -> bool:
         if tactic.hides_quorums:
             return bool(
                 self._claim.find_quorum_predicates(self._claim.choose_instances(case, tactic.reach)[1])
@@ -135,13 +135,13 @@ class GroundProof:
             )
         return True
 
-    def _try(self, case: Case, tactic: Tactic) -> bool:
+    def _try(self, case: GoalCase, tactic: Tactic) -> bool:
         kept = len(self.lemma.steps)
         claim, proof = self._claim.state_case(case), self._cite(case, tactic)
         if not tactic.is_early:
             label = self.lemma.try_step(claim, proof, tactic.efforts)
         elif label := self.lemma.try_step(self._claim.state_case(case, is_early=True), proof, tactic.efforts):
-            proof = self._cite(case, replace(tactic, reach=Reach.OWN, breadth=Breadth.GROWTH))
+            proof = self._cite(case, replace(tactic, reach=InstanceReach.OWN, breadth=Breadth.GROWTH))
             label = self.lemma.try_step(claim, replace(proof, facts=(label, *proof.facts)), tactic.efforts)
         forms = (self._claim.form, *self._claim.picks[:1], *self._claim.premise_forms)
         if label and all(self._notation.is_proved(form.lemma) for form in forms) and self.lemma.check_all():
@@ -162,10 +162,10 @@ class GroundProof:
             domains={
                 bound.symbol: bound.domain for bound in (*self._claim.constants, *self._claim.parameters)
             },
-            are_ground=tactic.reach is not Reach.ALL,
+            are_ground=tactic.reach is not InstanceReach.ALL,
         )
 
-    def _cite(self, case: Case, tactic: Tactic) -> ByProof:
+    def _cite(self, case: GoalCase, tactic: Tactic) -> ByProof:
         """Add the steps for the instances and laws, and return the proof that uses them."""
         theory, bounds = self._theory, [*self._claim.constants, *self._claim.parameters]
         goal = [self._claim.state_case(case), *(case.apply(bound.domain) for bound in bounds if bound.domain)]

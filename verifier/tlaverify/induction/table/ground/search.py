@@ -15,7 +15,7 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.induction.table.ground.claim import Claim, Reach
+from tlaverify.induction.table.ground.claim import CellClaim, InstanceReach
 from tlaverify.induction.table.ground.laws import Breadth
 from tlaverify.induction.table.ground.proof import GroundProof, Tactic
 from tlaverify.induction.table.ground.recursion import prove_by_stability
@@ -26,15 +26,17 @@ from tlaverify.kernel.term import Symbol
 _QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
 _PATIENT: Final = (*_QUICK, UNTYPED, Effort("", 0.95, ("untyped-horizon",)), LONGER)
 
-_FRAME: Final = Tactic(Reach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
-_INSTANCES: Final = Tactic(Reach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
+_FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
+_INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
 _COUNTING: Final = tuple(
-    Tactic(Reach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
+    Tactic(InstanceReach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
 )
-_MONOTONY: Final = Tactic(Reach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
-_SAME_QUORUM: Final = Tactic(Reach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True)
-_TWO_QUORUMS: Final = Tactic(Reach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
-_ALL_LAWS: Final = Tactic(Reach.CONSTANTS, Breadth.COVERS, _PATIENT)
+_MONOTONY: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
+_SAME_QUORUM: Final = Tactic(
+    InstanceReach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True
+)
+_TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
+_ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
 
 _CHEAP_ROWS: Final = 12
 """With so many conjuncts, an attempt that assumes them all takes about a second."""
@@ -53,7 +55,7 @@ class GroundSearch:
     ) -> None:
         self._graph, self._fixed, self._typed = builder.graph, fixed, typed
         self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances)
-        self._proofs: Final[dict[Claim, GroundProof]] = {}
+        self._proofs: Final[dict[CellClaim, GroundProof]] = {}
         self._consequences: Final[dict[str, CellPlan | None]] = {}
 
     def derive_in_one_state(self, key: CellKey) -> Iterator[CellPlan]:
@@ -70,7 +72,10 @@ class GroundSearch:
         return self._consequences.get(name) is not None
 
     def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
-        return self._prove(self._state_claim(key), (_INSTANCES, *_COUNTING, _MONOTONY))
+        claim, core = self._state_claim(key), self._graph.plans[key].premises
+        if core != claim.premises and self._fixed.is_unrefuted(key):  # such a proof survives more edits
+            yield from self._prove(replace(claim, premises=core), (_INSTANCES,))
+        yield from self._prove(claim, (_INSTANCES, *_COUNTING, _MONOTONY))
 
     def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
         return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)
@@ -118,7 +123,7 @@ class GroundSearch:
             return None
         if len(others) < _FEW_ROWS:
             premises = others
-        claim = Claim(name, tuple(other for other in others if other in premises or other in self._typed))
+        claim = CellClaim(name, tuple(other for other in others if other in premises or other in self._typed))
         for plan in self._prove(claim, (_SAME_QUORUM, _COUNTING[-1])):
             proof = self._proofs[claim].lemma
             lemma = self._theory.notation.add_lemma(
@@ -127,14 +132,16 @@ class GroundSearch:
             return replace(plan, premises=(), primed=claim.premises, draft=ByProof((lemma,)))
         return None
 
-    def _state_claim(self, key: CellKey) -> Claim:
+    def _state_claim(self, key: CellKey) -> CellClaim:
         premises, answer = self._graph.plans[key].premises, self._fixed.answers.get(key)
         is_exact = answer is not None and answer.result is FiniteResult.HOLDS
         if not is_exact and len(self._graph.rows) <= _FEW_ROWS and key.column != INIT:
             premises = tuple(self._graph.rows)
-        return Claim(key.conjunct, premises, key.column)
+        return CellClaim(key.conjunct, premises, key.column)
 
-    def _prove(self, claim: Claim, tactics: Sequence[Tactic], by_cases: bool = False) -> Iterator[CellPlan]:
+    def _prove(
+        self, claim: CellClaim, tactics: Sequence[Tactic], by_cases: bool = False
+    ) -> Iterator[CellPlan]:
         if claim.column == self._graph.stuttering_column:
             return
         if claim not in self._proofs:

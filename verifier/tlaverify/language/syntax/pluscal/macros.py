@@ -5,9 +5,7 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
 from typing import Final
 
 from tlaverify.kernel.words import plural
@@ -17,6 +15,7 @@ from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 from tlaverify.language.syntax.pluscal.tokens import Token
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Macro, Statement, statements_in
 
+_BINDERS: Final = ("\\A", "\\E", "\\forall", "\\exists", "CHOOSE", "LET")
 _HIDDEN: Final = "§"
 """Marks a name in a called macro, so that the caller's parameter of that name does not capture it."""
 
@@ -115,44 +114,52 @@ def _called(call: Statement, macros: Mapping[str, Macro], shown: Mapping[str, Ex
 def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expression]) -> None:
     """Raise NotPlusCal if a quantifier of the macro would bind a name in an argument."""
     for value in (value for statement in statements_in(macro.body) for value in statement.values):
-        for start, (word, name) in enumerate(pairwise(value.words)):
-            if word not in ("\\A", "\\E", "CHOOSE") or name in given:
-                continue
-            if any(
-                _is_free(name, given[later]) for later in _list_scope(value.words[start:]) if later in given
-            ):
+        words = list(value.words)
+        for name, scope in _list_declarations(words):
+            inside = (given[words[place]] for place in scope if words[place] in given)
+            if name not in given and any(_is_free(name, argument) for argument in inside):
                 message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
                 raise NotPlusCal(message, call.origin, "rename one of them")
 
 
 def _is_free(name: str, argument: Expression) -> bool:
-    """Whether the argument's first use of the name, apart from fields, does not declare it."""
+    """Whether the argument uses the name outside its own declarations of it, and not as a field."""
     words = ["", *argument.words, ""]
-    declares = [False]  # for each open bracket, whether a comma continues a list of bound variables
-    for before, word, after in zip(words, words[1:], words[2:], strict=False):
-        if word in ("(", "[", "{", "<<"):
-            declares.append(word == "[" and not re.fullmatch(r"\w+|[\])'!]", before))
-        elif word in (")", "]", "}", ">>") and len(declares) > 1:
-            declares.pop()
-        elif word in ("\\A", "\\E", ":", "|->"):
-            declares[-1] = word in ("\\A", "\\E")
-        if word == name and before != "." and after != "|->":
-            is_declared = (before == "{" or (before in ("[", ",") and declares[-1])) and after in (
-                "\\in",
-                ":",
-            )
-            return not is_declared and before not in ("\\A", "\\E", "CHOOSE", "LET")
-    return False
+    bound = {place for own, scope in _list_declarations(words) if own == name for place in scope}
+    uses = (place for place, word in enumerate(words) if word == name and place not in bound)
+    return any(words[place - 1] != "." and words[place + 1] != "|->" for place in uses)
 
 
-def _list_scope(words: Sequence[str]) -> Iterator[str]:
-    """The words up to the bracket that ends the quantifier with which they begin."""
-    depth = 0
-    for word in words:
-        depth += (word == "(") - (word == ")")
+def _list_declarations(words: list[str]) -> Iterator[tuple[str, Sequence[int]]]:
+    """Each bound name, with the places of its declaration and of the words in its scope."""
+    for start, word in enumerate(words):
+        if word not in (*_BINDERS, "[", "{"):
+            continue
+        outer, end = _list_unbracketed(words, start + 1)
+        mark = {"[": "|->", "LET": "IN"}.get(word, ":")
+        middle = next((place for place in outer if words[place] == mark), None)
+        if middle is None:
+            continue
+        head, body = range(start + 1, middle), range(middle + 1, end)
+        if word == "{" and words[start + 2] != "\\in":  # {e : x \in S}
+            head, body = body, head
+        for place in (place for place in outer if place in head):
+            after = words[place + 1 : place + 2]
+            is_listed = place == head[0] or words[place - 1] == ","
+            if after == ["=="] or (is_listed and after in (["\\in"], [","], [":"])):
+                yield words[place], [place, *body]
+
+
+def _list_unbracketed(words: Sequence[str], start: int) -> tuple[list[int], int]:
+    """The places from ``start`` on that are in no further bracket, and the end of the enclosing bracket."""
+    depth, places = 0, list[int]()
+    for place in range(start, len(words)):
+        depth += (words[place] in ("(", "[", "{", "<<")) - (words[place] in (")", "]", "}", ">>"))
         if depth < 0:
-            return
-        yield word
+            return places, place
+        if depth == 0:
+            places.append(place)
+    return places, len(words)
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:
