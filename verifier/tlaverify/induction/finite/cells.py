@@ -101,7 +101,7 @@ class CellsTask:
     optional: tuple[str, ...] = ()
     primed: Mapping[str, Term] = field(default_factory=dict)
     cuts_numbers: bool = False
-    withheld: str = ""
+    withheld: str | None = None
 
     @property
     def premises(self) -> dict[str, Term]:

@@ -79,7 +79,7 @@ class CellDecider:
         cuts_numbers: bool = False,
         optional: Sequence[str] = (),
         primed: Mapping[str, Term] | None = None,
-        withheld: str = "",
+        withheld: str | None = None,
     ) -> None:
         """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
 

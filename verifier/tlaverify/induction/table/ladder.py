@@ -59,6 +59,8 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("instances", Depth.GLANCE, attempts.instantiate_lemmas, for_columns=True),
     # A core that was found within bounds may lack a premise, for example if no number can grow.
     Sweep("small-cores", PremiseSearch.refine_small_cores, only_large=True),
+    # A cell that was too hard for a core would assume all of a small invariant, and so depend on every edit.
+    Sweep("missing-cores", PremiseSearch.refine_without_cores),
     # A conjunct that others imply needs one proof, and none for each action.
     Sweep("one-state", PremiseSearch.derive_in_one_state),
     # No solver finds an induction, and most recursive predicates in invariants just stay true.

@@ -265,8 +265,18 @@ class PremiseSearch:
         for key in filter(self.fixed.is_unrefuted, self.list_open()):
             is_small = len(plans[key].premises) <= _FEW_PREMISES and not failures[key].is_cut_short
             if is_small and self.fixed.answers[key].bounds and not self.fixed.refuted:
-                plans[key] = self._suggest(key, self._refute(key, plans[key].premises, Scopes.FIRST))
-                self._prove(Depth.GLANCE, [key])
+                self._refine_and_prove(key)
+
+    def refine_without_cores(self) -> None:
+        for key in () if self.is_large or self.builder.sizes.matter else self.list_open():
+            if key not in self.fixed.answers and not self.fixed.refuted:
+                self._refine_and_prove(key)
+
+    def _refine_and_prove(self, key: CellKey) -> None:
+        plans = self._graph.plans
+        plans[key] = self._suggest(key, self._refute(key, plans[key].premises, Scopes.FIRST))
+        if key not in self.fixed.refuted:
+            self._prove(Depth.GLANCE, [key])
 
     def refine_in_first_scope(self) -> None:
         self._refine_premises(Scopes.FIRST)

@@ -72,10 +72,7 @@ class GroundSearch:
         return self._consequences.get(name) is not None
 
     def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
-        claim, core = self._state_claim(key), self._graph.plans[key].premises
-        if core != claim.premises and self._fixed.is_unrefuted(key):  # such a proof survives more edits
-            yield from self._prove(replace(claim, premises=core), (_INSTANCES,))
-        yield from self._prove(claim, (_INSTANCES, *_COUNTING, _MONOTONY))
+        return self._prove(self._state_claim(key), (_INSTANCES, *_COUNTING, _MONOTONY))
 
     def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
         return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)

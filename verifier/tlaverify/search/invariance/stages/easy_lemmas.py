@@ -11,7 +11,7 @@ from tlaverify.induction.finite.constants import choose_constants
 from tlaverify.induction.finite.decider import CellDecider, CellDecision
 from tlaverify.induction.graph.cells import WHOLE, CellKey
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Bind, Binder, Str, Term, is_builtin
+from tlaverify.kernel.term import Str, Term, is_builtin
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -47,7 +47,5 @@ def find_easy_lemmas(run: InferenceRun, mine: Mine) -> list[Term]:
 
 def _is_plain(formula: Term) -> bool:
     """Whether each guard tests a label.  Others, such as ``msgs = {}``, mostly describe the initial state."""
-    if any(isinstance(term, Bind) and term.binder is Binder.EXISTS for term in subterms(formula)):
-        return False  # a search among the messages can make the circuit too large for all candidates
     guards = (term.args[0] for term in subterms(formula) if is_builtin(term, "=>"))
     return all(any(isinstance(part, Str) for part in subterms(guard)) for guard in guards)
