@@ -50,7 +50,7 @@ _UNTYPED: Final = FormOptions(typed=False)
 _BY_CONJUNCT: Final = Splitting(by_conjunct=True)
 
 _STRATEGIES: Final[dict[str, _Strategy]] = {
-    "typed-def": _Strategy(_DEF),
+    "typed-def": _Strategy(_DEF, Splitting(sliced=True)),
     "typed-inst": _Strategy(_DEF, Splitting(instances=True)),
     "typed-sizes": _Strategy(_DEF, Splitting(instances=True, sizes=True)),
     "typed-cases": _Strategy(_DEF, Splitting(by_case=True, instances=True)),

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
+from tlaverify.encodings.cone import without_unread_variables
 from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
@@ -76,6 +77,7 @@ class Splitting:
     sizes        with ``instances``: add facts about the cardinalities of finite sets.
     horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
     wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
+    sliced       leave out the variables that nothing reads.
     """
 
     by_conjunct: bool = False
@@ -84,6 +86,7 @@ class Splitting:
     sizes: bool = False
     horizon: bool = False
     wide: bool = False
+    sliced: bool = False
 
 
 def split(
@@ -122,6 +125,8 @@ def split(
                 out.append(_VALID)
             else:
                 known = tuple(map(equate_values, s2.hypotheses)) if how.instances else s2.hypotheses
+                if how.sliced:
+                    known = without_unread_variables(known, last)
                 out.append(
                     OpenSequent(
                         _within_horizon(known, how.wide) if how.horizon else known, last, s2.constants

@@ -81,7 +81,7 @@ class Splicer:
 
     def __init__(self, evidence: Sequence[Walks], limits: Sequence[int] = ()) -> None:
         """``limits`` are numbers at which the goals may break, although no walk comes near them."""
-        self._limits = [limit for limit in limits if limit in _LIMITS]
+        self.limits = [limit for limit in limits if limit in _LIMITS]
         self._evidence = evidence
         self._system = evidence[0].instance.system
         self._dependencies = get_dependencies(self._system)
@@ -190,8 +190,8 @@ class Splicer:
         """Replace a random part of the value by a corresponding part of the donor."""
         chance = self._chance
         if isinstance(value, int) and isinstance(donor, int):
-            if self._limits and chance.random() < _LIMIT_CHANCE:
-                return chance.choice(self._limits) + chance.choice((-1, 0, 1))
+            if self.limits and chance.random() < _LIMIT_CHANCE:
+                return chance.choice(self.limits) + chance.choice((-1, 0, 1))
             return chance.choice((donor, donor, value + 1, value - 1))
         if chance.random() < _CHANCE_OF_WHOLE_VALUE:
             return donor

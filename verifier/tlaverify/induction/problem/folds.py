@@ -20,6 +20,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import (
     beta,
     children,
+    conjuncts,
     expand_call,
     map_children,
     replace_terms,
@@ -35,12 +36,13 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    conjunction,
     is_builtin,
     is_builtin_of,
     ref,
 )
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
-from tlaverify.models.evaluate.values import Boolean
+from tlaverify.models.evaluate.values import FALSE, TRUE, Boolean
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.recursion.facts import is_recursive_function
@@ -224,7 +226,13 @@ class _Reader:
         if test.value:
             return body.args[1]
         others = body.args[2:]
+        if len(others) == 3:  # a later arm may repeat that the collection is not empty
+            tests = (part for part in conjuncts(others[0]) if not self._is_about_size(part))
+            return builtin("IF", conjunction([*tests]), *others[1:])
         return others[-1] if len(others) <= 2 else builtin("CASE", *others)
+
+    def _is_about_size(self, test: Term) -> bool:
+        return [self._evaluate(test, sample) for sample in _SAMPLES[self.over]] == [FALSE, TRUE]
 
     def _name_element(self, term: Term, removed: int) -> Term:
         """Put ELEMENT for the smallest subterms whose value is the removed element."""

@@ -425,7 +425,7 @@ class _Session:
         def explore() -> None:
             self._explore(first_states, _FIRST_SECONDS)
             # Proofs without lemmas go first.  Many goals also share random walks, which find deep bugs.
-            pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.WRITTEN)
+            pause(_PROPERTY_DELAY if len(checks) > _FEW_CHECKS else Cost.FULL_PROOF)
             # Named invariants get no further states before they pass.
             seconds = _SECONDS_BEFORE_PASSING if self._question.properties else _EAGER_SECONDS
             while scheduler.searching and self._exploration is not None:
@@ -533,7 +533,7 @@ class _Session:
 
         def rank(seconds: float) -> float:
             if seconds < _FIRST_SECONDS and self._is_about_steps(check):
-                return Cost.WRITTEN
+                return Cost.FALLBACK
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
         job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)

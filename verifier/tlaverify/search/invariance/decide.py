@@ -67,7 +67,7 @@ def _enter(model: GraphView, proposal: Proposal) -> InvariantProof:
     """Add the rows of the proposal to an extract of the model's graph, and plan their cells."""
     problem, lemmas = proposal.problem, proposal.lemmas
     if isinstance(lemmas, LemmaProposal):
-        return model.propose(problem, lemmas, restate=proposal.restate)
+        return model.propose(problem, lemmas, proposal.aim is Aim.IMPLICATION, restate=proposal.restate)
     if proposal.aim is Aim.TYPES:
         return model.propose(_make_types_the_goal(problem, lemmas))
     return model.propose_predicates(problem, lemmas, implied=proposal.aim is Aim.IMPLICATION)

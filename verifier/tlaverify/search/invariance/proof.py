@@ -117,15 +117,19 @@ class InvariantProof(CellBuilder):
         for lemma, needs in proposal.needs.items():
             if find_name(lemma) != conjunct:
                 continue
-            if column == NEXT:  # a learner always assumes the goal
-                yield from map(find_name, needs if lemma is None else (None, *needs))
+            if column == NEXT:
+                is_alone = lemma is None or lemma in (proposal.without_goal or ())
+                yield from map(find_name, needs if is_alone else (None, *needs))
             else:
                 yield from map(find_name, proposal.by_action[lemma][column - 1])
 
     def _add_facts(self, key: CellKey, plan: CellPlan, proposal: LemmaProposal) -> CellPlan:
-        if proposal.families and key.column != NEXT:
+        is_learned = proposal.without_goal is None
+        if proposal.families and (key.column != NEXT or not is_learned):
             return replace(plan, quorums=True)
-        return replace(plan, facts=self.sizes.choose_first(key, plan.premises, bool(proposal.needs)))
+        return replace(
+            plan, facts=self.sizes.choose_first(key, plan.premises, is_learned and bool(proposal.needs))
+        )
 
     @property
     def loses_types(self) -> bool:

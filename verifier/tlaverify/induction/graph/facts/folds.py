@@ -11,18 +11,20 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import islice
 from typing import Final, TypeAlias
 
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.problem.folds import FOLD_LEFT, VALUE, FoldCall
-from tlaverify.kernel.binders import forall, fresh
-from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.induction.problem.folds import ELEMENT, FOLD_LEFT, VALUE, FoldCall
+from tlaverify.kernel.binders import exists, forall, fresh
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bound,
+    Num,
     Term,
     builtin,
     conjunction,
@@ -76,6 +78,9 @@ def guess_fold_facts(
     others = tuple(
         law for law in _list_other_laws(fold, guesses[0].result) if holds(law(fold.range, fold.call))
     )
+    selection = partial(_state_selection, fold.step)
+    if _filters_in_action(fold, writer) and holds(selection(fold.range, fold.call)):
+        yield replace(guesses[0], others=(*others, selection), selects=True).write(writer)
     strong = [replace(guess, other_end=step, others=others) for guess in guesses]
     for guess in dict.fromkeys([*strong, replace(strong[0], others=()), guesses[-1]]):
         yield guess.write(writer)
@@ -98,6 +103,26 @@ def _list_other_laws(fold: FoldCall, result: Term) -> Iterator[_Law]:
     yield lambda whole, value: _state_in(value, builtin("Seq", whole))
 
 
+def _filters_in_action(fold: FoldCall, writer: FactWriter) -> bool:
+    """Whether the fold skips elements, and no goal mentions it.  Then no proof needs its law for Append."""
+    problem = writer.problem
+    if fold.call.op in symbols_in(conjunction([problem.goal, *problem.related]), problem.system.definitions):
+        return False
+    if fold.over != "sequence" or fold.accumulator is not None or not is_builtin(fold.step, "IF"):
+        return False
+    return ref(VALUE) in fold.step.args and VALUE not in fold.step.args[0].free
+
+
+def _state_selection(step: Term, whole: Term, value: Term) -> Term:
+    """Each element of the value is one of the sequence, and one that the step does not skip."""
+    condition, then, _ = children(step)
+    test = negation(condition) if then == ref(VALUE) else condition
+    new, old = (Bound(fresh("j"), builtin("..", Num(1), builtin("Len", side))) for side in (value, whole))
+    element = builtin("APPLY", value, ref(new.symbol))
+    occurs = exists([old], builtin("=", builtin("APPLY", whole, ref(old.symbol)), element))
+    return forall([new], conjunction([substitute(test, {ELEMENT: element}), occurs]))
+
+
 def _state_in(element: Term, whole: Term) -> Term:
     return builtin("\\in", element, whole)
 
@@ -117,6 +142,7 @@ class _Laws:
 
     elements, result  the types of an element and of the value.
     other_end         the step for an element that the recursion does not remove first.
+    selects           whether a law says where the elements come from.
     """
 
     fold: FoldCall
@@ -124,6 +150,7 @@ class _Laws:
     result: Term
     other_end: _Step | None = None
     others: tuple[_Law, ...] = ()
+    selects: bool = False
 
     @property
     def _own_start(self) -> Term:
@@ -256,6 +283,8 @@ class _Laws:
             ),
             **dict.fromkeys(("START", "OWN_START", "NEW_START", "EVERY_START"), ""),
         }
+        if self.selects:  # with both quantified facts, the solver would build ever longer sequences
+            words["CLOSED"] = "TRUE"
         if fold.accumulator is not None:
             given.append(_state_in(self._own_start, self.result))
             typed = f"{names['a']} \\in {writer.print(self.result)}"

@@ -31,6 +31,8 @@ class LemmaProposal:
     """What must hold before a step of each action, if the actions are to be proved separately."""
     families: Mapping[Term, Mapping[str, Term]] = field(default_factory=dict)
     """For each family of sets such as quorums, conjectures about it by their preferred names."""
+    without_goal: frozenset[Lemma] | None = None
+    """The lemmas that do not need the goal; None if that is unknown, as for a learner's."""
 
     def check(self, oracle: CtiOracle) -> Consecution:
         """Check each node against its support in one instance, and return the weakest answer."""

@@ -53,6 +53,8 @@ _MAX_REFUTED: Final = 12
 _MAX_RESULTS: Final = 6
 """Each candidate is evaluated in all reachable states, so only the best few are tested."""
 
+_LONG: Final = 6
+"""Cubes of up to so many literals are built greedily."""
 _CUBES_PER_NODE: Final = 50
 """For the meter: so many cubes take as long as one node of a learner."""
 
@@ -171,7 +173,8 @@ class _Search:
     def _find_cubes(self, size: int) -> Iterator[_Cube]:
         self._left = _MAX_NODES
         usable = [x for x in self._literals if size < 3 or not x.comparison.mixed]
-        for literals in self._extend((), -1, -1, usable, size):
+        found = self._cover_each_row(usable) if size == _LONG else self._extend((), -1, -1, usable, size)
+        for literals in found:
             if any(x.comparison.mixed for x in literals) and sum(x not in self._labels for x in literals) > 1:
                 continue
             if not self._uses_scope(literals) or any(map(_is_impossible, _drop_one_literal(literals))):
@@ -197,6 +200,33 @@ class _Search:
             yield from self._extend(
                 (*chosen, literal), possible & literal.possible, true & literal.true, rest, size - 1
             )
+
+    def _cover_each_row(self, usable: Sequence[_Literal]) -> Iterator[tuple[_Literal, ...]]:
+        """Keep a few literals of each row's diagram that no reachable row has together."""
+        # Among so many literals, a negated or indirect membership nearly always fits by chance.
+        bare = {ref(bound.symbol) for bound in self._table.scope}
+        usable = [
+            x for x in usable if x.comparison.relation != "\\in" or (x.positive and x.comparison.left in bare)
+        ]
+        rows = range(self._masks[-1].bit_length())
+        diagrams = dict.fromkeys(tuple(x for x in usable if x.true >> row & 1) for row in rows)
+        cubes = (
+            cube for diagram in filter(_is_impossible, diagrams) for cube in self._cover((), -1, diagram)
+        )
+        yield from {frozenset(cube): cube for cube in cubes}.values()
+
+    def _cover(
+        self, chosen: tuple[_Literal, ...], possible: int, left: Sequence[_Literal]
+    ) -> Iterator[tuple[_Literal, ...]]:
+        if not possible:
+            while shorter := next(filter(_is_impossible, _drop_one_literal(chosen)), None):
+                chosen = shorter
+            yield chosen
+        elif len(chosen) < _LONG and self._left > 0:
+            self._left -= len(left)
+            rarest = sorted(left, key=lambda literal: (possible & literal.possible).bit_count())
+            for number, literal in enumerate(rarest[:2]):
+                yield from self._cover((*chosen, literal), possible & literal.possible, rarest[number + 1 :])
 
     def _uses_scope(self, literals: Sequence[_Literal]) -> bool:
         """Otherwise a smaller scope has the same cube, or a variable's domain acts as a hidden literal."""
@@ -260,12 +290,20 @@ class ClauseMiner:
         self._tables: dict[Scope, _Table] = {}
 
     def find_excluding(
-        self, states: Sequence[tuple[Walks, State]], variables: set[Symbol], banned: Container[Term]
+        self,
+        states: Sequence[tuple[Walks, State]],
+        variables: set[Symbol],
+        banned: Container[Term],
+        is_exact: bool = False,
     ) -> list[Term]:
-        """Clauses about these variables that exclude as many of the states as possible, the best first."""
+        """Clauses about these variables that exclude as many of the states as possible, the best first.
+
+        is_exact  whether the caller will notice a clause that fits by chance.  Then long ones are sought,
+                  too.
+        """
         searches: dict[Scope, _Search] = {}
         found: dict[Term, int] = {}
-        levels = self._list_levels(variables)
+        levels = self._list_levels(variables, is_exact)
         for size, scopes in levels:
             if size > 2 and max(found.values(), default=0) >= _ENOUGH_IF_SHORT * len(states):
                 break
@@ -274,7 +312,14 @@ class ClauseMiner:
                     searches[scope] = self._get_table(scope).search(states, variables)
             for _ in range(_MAX_REFUTED):
                 cubes = [cube for scope in scopes for cube in searches[scope].list_cubes(size)]
-                cubes.sort(key=lambda cube: (-cube.excluded, cube.variables, len(cube.table.scope)))
+                cubes.sort(
+                    key=lambda cube: (
+                        -cube.excluded,
+                        len(cube.literals),
+                        cube.variables,
+                        len(cube.table.scope),
+                    )
+                )
                 refuted = self._confirm(cubes, banned, found)
                 if not refuted:
                     break
@@ -286,7 +331,7 @@ class ClauseMiner:
         definitions = self._evidence[0].instance.system.definitions
         return sorted(found, key=lambda clause: (-found[clause], len(variables_in(clause, definitions))))
 
-    def _list_levels(self, variables: set[Symbol]) -> list[tuple[int, list[Scope]]]:
+    def _list_levels(self, variables: set[Symbol], is_exact: bool) -> list[tuple[int, list[Scope]]]:
         """Pairs of a number of literals and of scopes, in the order in which they are searched.
 
         Most lemmas are short, and have the scope of a single path.  The tables of the others take seconds.
@@ -299,6 +344,8 @@ class ClauseMiner:
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
         simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
+        if is_exact:
+            return [(1, simple), (2, simple), (3, simple), (_LONG, [s for s in scopes if len(s) <= 3])]
         others = [scope for scope in scopes if scope not in simple and not self._only_simple]
         return [(1, simple), (2, simple), (1, others), (2, others), (3, simple), (3, others)]
 

@@ -15,6 +15,7 @@ from functools import cached_property, partial, reduce
 from itertools import combinations, permutations, product
 from typing import Final, NamedTuple
 
+from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.sites import Site
@@ -24,6 +25,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
+    Bind,
     Level,
     Num,
     Str,
@@ -72,6 +74,8 @@ class Conjectures:
         sites = [site for site, _ in find_folds([*goals, self._system.next, *predicates], self._system)]
         if sites:  # a sum often equals a product
             sites += (Site(side, ()) for side in list_constant_sides(conjunction(goals), self._system))
+        uses = (pair for goal in goals for pair in find_uses(goal, self._system).items())
+        sites += (site for site, use in uses if isinstance(use, Bind))  # what the goals count
         units = TermUnits(self._system, goals)
         shifted = [
             term for term in list_written_terms(self._system, goals, paths, units) if is_builtin(term, "+")
@@ -324,6 +328,8 @@ class _ScopeConjectures:
                 continue
             if all(self._compare("<=", part, limit)[0] == table.every for part in (one, other)):
                 total = builtin("+", one, other)
+                if not table.is_constant(limit):  # what is done and what is left may overlap
+                    yield _Atom(builtin("<=", limit, total), self._compare("<=", limit, total)[0])
                 if self._compare("<=", total, limit)[0] == table.every:
                     yield _Atom(builtin("<=", total, limit), table.every)
 

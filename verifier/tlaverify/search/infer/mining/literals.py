@@ -228,7 +228,8 @@ class LiteralSet:
         named = [name for name, own in self._names if not values.isdisjoint(own)]
         yield from named
         labels = sorted(value for value in values if isinstance(value, str))
-        if variables_in(term, self._system.definitions) and not named and len(labels) <= _MAX_LABELS:
+        are_named = any(isinstance(value, str) for name, own in self._names if name in named for value in own)
+        if variables_in(term, self._system.definitions) and not are_named and len(labels) <= _MAX_LABELS:
             yield from map(Str, labels)
         if frozenset() in values:
             yield builtin("{}")

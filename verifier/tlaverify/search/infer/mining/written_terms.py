@@ -11,9 +11,10 @@ from typing import Final
 from tlaverify.induction.problem.walk import Domains, walk
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import Apply, Bound, Level, Term, builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Bind, Bound, Level, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.paths import Paths
 
@@ -66,9 +67,16 @@ def _list_summands(term: Term) -> Iterator[Term]:
 
 
 def _is_small_value(term: Term, system: TransitionSystem) -> bool:
-    if not is_builtin_of(term, ("APPLY", "Head")) or len([*subterms(term)]) > _MAX_NODES:
+    is_test = is_builtin(term, "\\in") and _is_family(term.args[1], system)
+    if not (is_test or is_builtin_of(term, ("APPLY", "Head"))) or len([*subterms(term)]) > _MAX_NODES:
         return False
     return bool(variables_in(term, system.definitions)) and level_of(term, system.definitions) <= Level.STATE
+
+
+def _is_family(term: Term, system: TransitionSystem) -> bool:
+    """Whether the term selects subsets, such as the majorities."""
+    family = unfold_head(term, system.own)
+    return isinstance(family, Bind) and is_builtin(family.bounds[0].domain, "SUBSET")
 
 
 def _rename_to_keys(term: Term, domains: Domains, paths: Paths, keys: set[Bound]) -> Term | None:

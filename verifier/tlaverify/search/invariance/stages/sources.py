@@ -17,6 +17,7 @@ from tlaverify.search.invariance.stages.conjectured import (
     propose_conjectures,
     should_conjecture_first,
 )
+from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
 from tlaverify.search.invariance.stages.mined import (
     has_own_lemmas,
     propose_mined,
@@ -87,6 +88,11 @@ def _propose_hints(run: InferenceRun) -> Proposals[None]:
         yield from select_predicates(run.problem, hints, Depth.THOROUGH)
 
 
+def _await_invariants(_: InferenceRun) -> None:
+    """A property that needs lemmas often finds them among the model's invariants."""
+    pause(Cost.LONG_SEARCH)
+
+
 def _has_lemmas_and_mines_first(run: InferenceRun) -> bool:
     return should_mine_first(run) and has_own_lemmas(run)
 
@@ -99,11 +105,16 @@ _begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
+    Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
+    # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
+    LemmaSource(CELLS, partial(propose_from_cells, with_clauses=False)),
     Refuter("unusual-constants", refute_with_unusual_constants),
+    LemmaSource(CELLS, partial(propose_from_cells, with_clauses=True)),
     # For a model with many invariants.
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
+    LemmaSource("holding", propose_holding),
     # Before the learners, where their circuits would miss something or be slow.
     Refuter("constants-from-numerals", refute_at_numerals),
     LemmaSource(CONJECTURES, propose_conjectures, is_quick=True, when=should_conjecture_first),

@@ -27,8 +27,10 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_written_predicates
 from tlaverify.search.infer.mining.mine import QUICK_SHARE, Mine
+from tlaverify.search.infer.mining.support import SupportSearch
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
+from tlaverify.search.invariance.proposal import Proposal
 from tlaverify.search.invariance.shapes import Shapes
 
 LEARNER: Final = "general"
@@ -50,6 +52,7 @@ class SharedState:
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
     quick_mine  has few states, for the conjectures that precede the learners.
+    support     chooses lemmas of ``quick_mine`` for fixed constants.
     larger      the walks with larger constants, once a goal has needed them.
     corners, unusual  short walks with very small, and with large constants.
     one_more    the first states of the model with one more process.
@@ -66,6 +69,7 @@ class SharedState:
     domains: dict[frozenset[Symbol], Shapes] = field(default_factory=dict)
     mine: Mine | None = None
     quick_mine: Mine | None = None
+    support: SupportSearch | None = None
     easy_lemmas: list[Term] | None = None
     unproved: set[Term] = field(default_factory=set)
     larger: list[Walks] | None = None
@@ -135,6 +139,7 @@ class InferenceRun:
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
+    holding    a proposal that is inductive for fixed constants, but has resisted the first passes.
     doubtful   a violation in an instance for which an ASSUME could not be decided.
     refused    the error to raise if no search could start.
     partial    computes the result to report after Ctrl-C.
@@ -155,6 +160,7 @@ class InferenceRun:
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
+    holding: Proposal | None = None
     doubtful: Trace | None = None
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)

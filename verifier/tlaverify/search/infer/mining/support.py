@@ -1,0 +1,192 @@
+"""Choose lemmas by the counterexamples of a failed row, for fixed constants.
+
+Many true formulas exclude one counterexample by chance.  So several become premises at once, and only when
+the row holds does a minimal unsat core choose among them.  Each chosen lemma gets its own row.  A lemma whose
+counterexample satisfies all candidates is banned, and its users choose again.
+
+Source: Dinesh, Zhu and Fletcher, "H-Houdini: scalable invariant learning" (ASPLOS 2025).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
+from typing import Final
+
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.evidence.splicing import Spliced
+from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.step_circuit import StepCircuit
+
+_NEW_PREMISES: Final = 12
+"""So many of the candidates that exclude a counterexample enter the circuit."""
+_MAX_FAILURES: Final = 8
+"""There are always further clauses, but those after so many hopeless ones only list special cases."""
+
+Support = dict[Term, list[Term]]
+"""For each row, the other conjuncts that it assumes."""
+
+
+class OutOfTime(Exception):
+    """The search has passed its deadline.  Another call keeps the premises that it has collected."""
+
+
+class SupportSearch:
+    """What the goals of a model share.  The methods raise OutOfTime, and one of TOO_LARGE.
+
+    types     those of the states in the circuits.
+    banned    the formulas that are false, too large, or too hard for the prover.
+    deadline  for ``get_seconds_spent``.
+    """
+
+    def __init__(self, mine: Mine, types: Mapping[Symbol, Term]) -> None:
+        self.mine, self.types = mine, types
+        self._unused = list(mine.evidence)
+        self.circuits: Final[list[StepCircuit]] = []
+        self.banned: Final[set[Term]] = set()
+        self.deadline = 0.0
+        self._premises: dict[Term, None] = {}
+        self._counterexamples: dict[Term, list[Spliced]] = {}
+        self._hopeless: dict[bool, set[Term]] = {False: set(), True: set()}
+        self._with_clauses = False
+
+    def add_instance(self) -> bool:
+        """Also decide the rows for other constants.  Returns False if none are left."""
+        if not self._unused:
+            return False
+        size = 3 if self.circuits else 2
+        self.circuits.append(StepCircuit(self._unused.pop(0), self.types, self.mine.splicer.limits, size))
+        return True
+
+    def find_support(
+        self, goals: Sequence[Term], proved: Sequence[Term], with_clauses: bool
+    ) -> Support | None:
+        """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
+        self._with_clauses, support = with_clauses, Support()
+        proved = list(filter(self._admit, proved))
+        failures = 0
+        self._check_deadline()
+        while True:
+            rows = [row for row in _reach(goals, support) if row not in proved]
+            target = next((row for row in reversed(rows) if row not in support), None)
+            if target is None:
+                return self._prune({row: support[row] for row in rows}, goals, proved)
+            if (premises := self._choose_premises(target, [*proved, *rows])) is not None:
+                support[target] = premises
+                continue
+            self._hopeless[with_clauses].add(target)
+            failures += 1
+            if target in goals or (with_clauses and failures > _MAX_FAILURES):
+                return None
+            support = {row: own for row, own in support.items() if target not in own}
+
+    def _choose_premises(self, target: Term, known: Sequence[Term]) -> list[Term] | None:
+        """The ``known`` formulas cost nothing, so they are preferred."""
+        if self.find_core(known, target) is not None:
+            return self._minimise(known, target)
+        while self._collect_premises(target, known):
+            states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
+            new = [p for p in self._premises if self._is_allowed(p) and p not in known]
+            new.sort(key=lambda p: (p not in self.mine.written, len(satisfying([p], states))))
+            chosen = self._minimise([*known, *new], target)
+            if not (false := [p for p in chosen if p not in known and not self.mine.is_true(p)]):
+                return chosen
+            self.banned.update(false)
+        return None
+
+    def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
+        """Add premises until the row holds.  Returns False if a counterexample satisfies all candidates."""
+        for circuit in self.circuits:
+            while circuit.find_core([*known, *filter(self._is_allowed, self._premises)], target) is None:
+                self._check_deadline()
+                state = circuit.read_counterexample()
+                self._counterexamples.setdefault(target, []).append(state)
+                if not (new := self._exclude(state, target)):
+                    return False
+                self._premises.update(dict.fromkeys(new))
+        return True
+
+    def _exclude(self, state: Spliced, target: Term) -> list[Term]:
+        found = (self._select_false(group, state) for group in self._list_candidates(state, target))
+        return next(filter(None, found), [])
+
+    def _list_candidates(self, state: Spliced, target: Term) -> Iterator[Sequence[Term]]:
+        """Groups of formulas that may exclude the counterexample, the cheapest first."""
+        mine = self.mine
+        yield mine.written
+        own = set(variables_in(target, mine.system.definitions))
+        actions = mine.splicer.list_actions_on(target)
+        breaking = [
+            n for n in actions if mine.splicer.find_counterexamples(target, [state], n, undefined=True)
+        ]
+        causes, read = mine.splicer.find_causes(target, breaking[:1] or actions), mine.conjectures.variables
+        conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
+        yield [formula for formula in conjectures if read[formula] <= causes]
+        yield conjectures
+        if self._with_clauses:
+            useless = self.banned | self._hopeless[True]
+            yield mine.clauses.find_excluding([(state.walks, state.state)], causes, useless, is_exact=True)
+
+    def _select_false(self, candidates: Sequence[Term], state: Spliced) -> list[Term]:
+        charge(Operation.EVALUATION, len(candidates))
+        new = (c for c in candidates if c not in self._premises and self._is_allowed(c))
+        false = (c for c in new if not state.walks.test(c)(state.state))
+        return list(islice(filter(self._admit, false), _NEW_PREMISES))
+
+    def _check_deadline(self) -> None:
+        if get_seconds_spent() > self.deadline:
+            raise OutOfTime
+
+    def _is_allowed(self, formula: Term) -> bool:
+        return formula not in self.banned and formula not in self._hopeless[self._with_clauses]
+
+    def _admit(self, formula: Term) -> bool:
+        try:
+            for circuit in () if formula in self.banned else self.circuits:
+                circuit.add(formula)
+        except TOO_LARGE:
+            self.banned.add(formula)
+        return formula not in self.banned
+
+    def find_core(self, premises: Sequence[Term], target: Term) -> list[Term] | None:
+        """Like that of ``StepCircuit``, for all instances."""
+        self._check_deadline()
+        needed: set[Term] = set()
+        for circuit in self.circuits:
+            if (core := circuit.find_core(premises, target)) is None:
+                return None
+            needed.update(core)
+        return [premise for premise in premises if premise in needed and premise != target]
+
+    def _minimise(self, premises: Sequence[Term], target: Term) -> list[Term]:
+        """A minimal set of premises that prefers the first ones.  All together must suffice."""
+        needed: list[Term] = []
+        core = self.find_core(premises, target) or []
+        while rest := [premise for premise in core if premise not in needed]:
+            premises = premises[: premises.index(rest[-1])]
+            if (smaller := self.find_core([*needed, *premises], target)) is None:
+                needed.append(rest[-1])
+            else:
+                core = smaller
+        return needed
+
+    def _prune(self, support: Support, goals: Sequence[Term], proved: Sequence[Term]) -> Support:
+        """Drop the lemmas that later ones have made unnecessary."""
+        for lemma in [row for row in support if row not in goals]:
+            others = [*proved, *(row for row in support if row != lemma)]
+            users = [row for row, own in support.items() if lemma in own]
+            if all(self.find_core(others, user) is not None for user in users):
+                support.update({user: self._minimise(others, user) for user in users})
+                support = {row: support[row] for row in _reach(goals, support) if row in support}
+        return support
+
+
+def _reach(goals: Iterable[Term], support: Support) -> list[Term]:
+    found = list(dict.fromkeys(goals))
+    for row in found:  # grows during the iteration
+        found += [premise for premise in support.get(row, ()) if premise not in found]
+    return found

@@ -1,0 +1,153 @@
+"""Find an invariant that is inductive for fixed constants before the prover sees any of it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import chain
+from math import inf
+from typing import Final
+
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
+from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.problem.dependencies import get_dependencies
+from tlaverify.induction.problem.families import guess_family_facts
+from tlaverify.induction.problem.types import Typing
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
+from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
+from tlaverify.search.invariance.stages.state import InferenceRun
+
+_SECONDS: Final = 4.0
+"""After so many nominal seconds, a goal gets no further proposal."""
+_MAX_WASTE: Final = 5.0
+"""After so many without a proof, the other goals of the model skip this source."""
+CELLS: Final = "cells"
+"""The name of this source."""
+
+
+def propose_from_cells(run: InferenceRun, with_clauses: bool) -> Proposals[None]:
+    """``with_clauses``: whether to mine clauses where no conjecture excludes a counterexample."""
+    # Small goals go first, because the others often need them as lemmas.
+    system = run.problem.system
+    share = len(variables_in(run.problem.searched, system.definitions)) / len(system.variables)
+    pause(share + (Cost.PROOF if with_clauses or run.has_costly_goal else Cost.WRITTEN))
+    run.on_status("choosing lemmas for fixed constants")
+    if run.shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
+        return
+    began = get_seconds_spent()
+    try:
+        with suspend_checkpoints(), suppress(OutOfTime):
+            if search := _find_search(run):
+                yield from _revise_until_proved(run, search, with_clauses)
+    except TOO_LARGE:
+        run.shared.note_waste(CELLS, inf)
+    run.shared.note_waste(CELLS, get_seconds_spent() - began)
+
+
+def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses: bool) -> Proposals[None]:
+    for walks in search.mine.evidence:
+        walks.check(run.problem.goal)
+    search.deadline = get_seconds_spent() + _SECONDS
+    while True:
+        model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
+        goals = [run.problem.searched, typing.formula]
+        if not search.banned.isdisjoint(goals):
+            return
+        proved = [*filter(model.find, [typing.formula]), *model.statements]
+        if (support := search.find_support(goals, proved, with_clauses)) is None:
+            return
+        if rejected := (yield from _propose(run, search, typing, support)):
+            search.banned.add(rejected)
+
+
+def _find_search(run: InferenceRun) -> SupportSearch | None:
+    """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
+    shared, problem = run.shared, run.problem
+    if shared.support is None and problem.typing.missing is None and (mine := run.find_quick_mine()):
+        typing = shared.typing or problem.typing.widen(problem.system.definitions, below=True)
+        shared.support = SupportSearch(mine, typing.types)
+        shared.support.add_instance()
+    return shared.support if shared.support and shared.support.circuits else None
+
+
+def _choose_types(run: InferenceRun, search: SupportSearch) -> Typing:
+    """Widen each type that needs a lemma.  A goal that depends on its bounds gets them as a lemma."""
+    given = run.problem.typing
+    natural = given.widen(run.problem.system.definitions).types
+    may_grow = get_dependencies(run.problem.system).may_grow  # beyond the numbers of the circuit
+    typing = given.with_types({v: natural[v] if may_grow(v) else t for v, t in given.types.items()})
+    while True:
+        facts = {v: builtin("\\in", ref(v), t) for v, t in typing.types.items() if t != search.types[v]}
+        lost = [v for v, fact in facts.items() if search.find_core([typing.formula], fact) is None]
+        if not lost:
+            return _prefer_written_types(typing, search.mine)
+        wider = {v: search.types[v] if typing.types[v] == natural[v] else natural[v] for v in lost}
+        typing = typing.with_types({**typing.types, **wider})
+
+
+def _prefer_written_types(typing: Typing, mine: Mine) -> Typing:
+    r"""The user's ``log \in [1..n -> S]`` is easier to prove than our guess that it is a sequence."""
+    facts: dict[Term, Term] = {ref(v): builtin("\\in", ref(v), t) for v, t in typing.types.items()}
+    written = {
+        f.args[0]: f
+        for f in mine.written
+        if is_builtin(f, "\\in")
+        and f.args[0] in facts
+        and is_builtin(f.args[1], "[->]")
+        and variables_in(f.args[1], mine.system.definitions)
+    }
+    if not written:
+        return typing
+    return replace(typing, formula=conjunction([*(facts | written).values(), *typing.frozen]), name="")
+
+
+def _propose(
+    run: InferenceRun, search: SupportSearch, typing: Typing, support: Support
+) -> Proposals[Term | None]:
+    """Returns the row that the prover has rejected; None if a further instance shows why."""
+    goal, wrap = run.problem.searched, run.shared.proved.whole.wrap_predicate
+    formulas = [f for f in dict.fromkeys(chain(*support.values())) if f not in (goal, typing.formula)]
+    needs: dict[Lemma | None, tuple[Lemma, ...]] = {
+        None if row == goal else wrap(row): tuple(wrap(premise) for premise in own if premise != goal)
+        for row, own in support.items()
+        if own or row != typing.formula
+    }
+    alone = frozenset(wrap(row) for row, own in support.items() if goal not in own)
+    lemmas = LemmaProposal(
+        tuple(map(wrap, formulas)), needs, families=_guess_families(search.mine, formulas), without_goal=alone
+    )
+    proposal = Proposal(replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True)
+    if formulas and search.circuits[0].implies([typing.formula, *formulas], goal):
+        implication = yield replace(proposal, depth=Depth.BRIEF, aim=Aim.IMPLICATION)
+        if implication.holds:
+            proposal = replace(proposal, continues=implication.proof)
+    feedback = yield proposal
+    rows = {feedback.proof.lemmas[wrap(formula)].name: formula for formula in formulas}
+    rows[feedback.proof.types.name] = typing.formula
+    rejected = rows.get(feedback.failed.conjunct, goal) if feedback.failed else goal
+    earlier, run.holding = run.holding, run.holding or feedback.again
+    if search.add_instance() and any(search.find_core(own, row) is None for row, own in support.items()):
+        run.holding = earlier
+        return None
+    return rejected
+
+
+def propose_holding(run: InferenceRun) -> Proposals[None]:
+    """Give the solvers more time for an invariant that is inductive for fixed constants."""
+    if run.holding is not None:
+        pause(Cost.FALLBACK)
+        yield replace(run.holding, depth=Depth.THOROUGH)
+
+
+def _guess_families(mine: Mine, lemmas: Sequence[Term]) -> Mapping[Term, Mapping[str, Term]]:
+    """The facts about the quorums that the lemmas mention."""
+    terms = set(reached_subterms(lemmas, mine.system.own))
+    guesses = guess_family_facts([walks.instance for walks in mine.evidence], lemmas) if lemmas else {}
+    return {family: facts for family, facts in guesses.items() if family in terms}
