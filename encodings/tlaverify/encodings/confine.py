@@ -19,7 +19,7 @@ from typing import Final, TypeAlias
 from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.forms import symbolic
 from tlaverify.encodings.rules.by_form import domain_equation
-from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join
+from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join, with_flat_fields
 from tlaverify.encodings.values import FunVal, SetVal, UVal, Value
 from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
@@ -117,6 +117,8 @@ def _give_form(
         if v is None:
             continue
         types: tuple[Type, ...] = enc.types(v) if how == "\\in" else (SetT(enc.types(v)),)
+        if symbol.kind is not Kind.VARIABLE:
+            types = tuple(map(with_flat_fields, types))
         if types and (best is None or _precision_score(types) > _precision_score(best)):
             best = types
     if best is None or any(isinstance(t, AnyT) for t in best):

@@ -97,6 +97,11 @@ def flat(t: Type) -> Type:
     return t
 
 
+def with_flat_fields(t: Type) -> Type:
+    """A message in a set has plain values as fields.  One that is picked from the set must match it."""
+    return flat(t) if isinstance(t, RecT) else t
+
+
 def closed(t: Type) -> Type:
     """Replace function types by AnyT, because their domains may mention locally bound variables."""
     match t:

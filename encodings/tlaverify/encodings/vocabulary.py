@@ -55,11 +55,13 @@ class Vocabulary(Knowledge):
 
     @contextmanager
     def forming(self) -> Iterator[None]:
-        """Inside the ``with``, give forms to symbols.  No assumptions are used."""
+        """Inside the ``with``, give forms to symbols.
+
+        A form may be simplified with the hypotheses before it, as these hold in every model of the sequent.
+        """
         self._forming = True
         try:
-            with self.nothing():
-                yield
+            yield
         finally:
             self._forming = False
 

@@ -9,8 +9,8 @@ from tlaverify.encodings.encoder import Encoder, Env, Rule
 from tlaverify.encodings.rules.by_form import as_integer, by_cases, interval, lifted, unspecified
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr, U
 from tlaverify.encodings.types import ANY, IntT
-from tlaverify.encodings.values import BoolVal, IntVal, SetVal, UVal, Value
-from tlaverify.kernel.term import Apply, is_builtin
+from tlaverify.encodings.values import BoolVal, IntVal, SetVal, Value
+from tlaverify.kernel.term import Apply
 
 Operation = Callable[..., Expr]
 
@@ -71,14 +71,7 @@ def _range(enc: Encoder, t: Apply, env: Env) -> Value:
         with enc.assuming(guard):
             return smt.conj((guard, _at_most(enc, low, IntVal(i)), _at_most(enc, IntVal(i), high)))
 
-    def name() -> Expr:
-        """Only ``range!`` shows that a function with this domain is a sequence."""
-        (has_low, lo), (has_high, hi) = as_integer(enc, low), as_integer(enc, high)
-        general = enc.set_u(lambda x: member(UVal(x)))
-        return smt.ite(smt.conj((has_low, has_high)), enc.interval_u(lo, hi), general)
-
-    is_length = isinstance(low, IntVal) and is_builtin(t.args[1], "Len")
-    return SetVal(member, lambda: (IntT(),), name=name if is_length else None)
+    return SetVal(member, lambda: (IntT(),))
 
 
 def _at_most(enc: Encoder, a: Value, b: Value) -> Expr:

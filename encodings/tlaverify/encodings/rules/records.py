@@ -7,7 +7,7 @@ from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match
 from tlaverify.encodings.rules.by_form import by_cases
 from tlaverify.encodings.smt import FALSE, Expr
-from tlaverify.encodings.types import ANY, RecT, Type, combine, flat, merge
+from tlaverify.encodings.types import ANY, RecT, SeqT, Type, combine, flat, merge
 from tlaverify.encodings.values import RecVal, SetVal, TupVal, UVal, Value
 from tlaverify.kernel.term import Apply, Str
 
@@ -50,7 +50,10 @@ def _record_set(enc: Encoder, t: Apply, env: Env) -> Value:
             )
 
     def types() -> tuple[Type, ...]:
-        choices = combine([tuple(map(flat, enc.types(s))) for _, s in sets])
+        # A queue in a process's record keeps its form, so that its length is known to be a number.
+        choices = combine(
+            [tuple(t if isinstance(t, SeqT) else flat(t) for t in enc.types(s)) for _, s in sets]
+        )
         return merge(RecT(tuple(zip(names, c, strict=True))) for c in choices)
 
     return SetVal(member, types)

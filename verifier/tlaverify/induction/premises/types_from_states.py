@@ -13,12 +13,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import reduce
+from functools import partial, reduce
 from typing import Final, TypeAlias
 
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -44,10 +45,12 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 
 _SIZES: Final = (2, 3)
 """With two sizes, a set that grows with a constant differs from one that is fixed."""
 _MAX_STATES: Final = 2_000
+_MAX_WORK: Final = 0.2 * SECOND
 """Every goal waits for the types, and the shapes of values show early."""
 _MAX_STEPS: Final = 5_000
 _MAX_ANSWERS: Final = 20
@@ -75,7 +78,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     whole = True
     for instance in _list_instances(system):
         try:
-            found = instance.explore(_MAX_STATES)
+            found = instance.explore(_MAX_STATES, until=partial(_is_late, METER.spent + _MAX_WORK))
         except NotExplored:
             continue
         whole = whole and found.complete and not found.cut
@@ -102,6 +105,10 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         types[variable] = term
     parts = [builtin("\\in", ref(variable), term) for variable, term in types.items()]
     return Typing(types, conjunction(parts)) if parts else None
+
+
+def _is_late(end: float, _: object) -> bool:
+    return METER.spent > end
 
 
 def _list_instances(system: TransitionSystem) -> Iterator[Instance]:
@@ -207,9 +214,18 @@ def _evaluate_constant(instance: Instance, term: Term) -> Value:
     """The value of a constant term. Raises OutOfSteps for a large set, such as that of all messages."""
     instance.allow(_MAX_STEPS, _MAX_ANSWERS)
     try:
+        if is_builtin_of(unfold_head(term, instance.definitions), ("RECSET", "[->]", "SUBSET", "\\X")):
+            return _list_small_set(instance, term)
         return instance.value(term)
     finally:
         instance.allow(None)
+
+
+def _list_small_set(instance: Instance, term: Term) -> Value:
+    """Listing a product takes no counted steps, so its size is computed first."""
+    if (elements := instance.constant_elements(term, {}, _MAX_STEPS)) is None:
+        raise OutOfSteps
+    return frozenset(elements)
 
 
 def _subtracts(system: TransitionSystem) -> bool:
@@ -301,7 +317,7 @@ def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | No
     names = all(t and all(isinstance(k, str) for k in t) for _, t in tables)
     if names and (domain is None or len({_classify(v) for _, v in values}) > 1):
         return _type_records(tables, sets)
-    if domain is not None:
+    if domain is not None and (values or sets.of_constant):
         inner = infer_type(dict.fromkeys(values), sets)
         return None if inner is None else [builtin("[->]", domain, inner)]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from random import Random
 
-from tlaverify.models.evaluate.lazy import INT, NAT, REAL, STRING, Sequences
+from tlaverify.models.evaluate.lazy import INT, NAT, REAL, STRING, RecordSet, Sequences
 from tlaverify.models.evaluate.parts import BigUnion
 from tlaverify.models.evaluate.show import tabulate
-from tlaverify.models.evaluate.values import ORDER, LazySet, Value
+from tlaverify.models.evaluate.values import ORDER, LazySet, Value, function
 
 _MAX_ELEMENTS = 8
+_MAX_RECORDS = 10_000
+_SAMPLE = 60
 
 
 class Reach:
@@ -37,6 +41,9 @@ class Reach:
 
 def within(s: Value, reach: Reach) -> Value:
     """The elements that a search tries: all of a finite set, some of an infinite one."""
+    if isinstance(s, RecordSet) and is_sampled(s, reach):
+        reach.cut = True
+        return _sample_records(s)
     if not isinstance(s, LazySet) or s.size() is not None:
         return s
     if s == STRING:
@@ -55,6 +62,23 @@ def within(s: Value, reach: Reach) -> Value:
         return s.map(lambda part: within(part, reach))
     reach.cut = reach.cut or part is not None
     return s if part is None else part
+
+
+def is_sampled(s: Value, reach: Reach) -> bool:
+    """Whether the set has so many records that a search which cuts Nat tries only some of them."""
+    return reach.numbers is not None and isinstance(s, RecordSet) and (s.size() or 0) > _MAX_RECORDS
+
+
+@lru_cache(16)
+def _sample_records(records: RecordSet) -> Value:
+    fields = {name: tabulate(values) for name, values in records.fields}
+    listed = {name: ORDER.sorted(values) for name, values in fields.items() if isinstance(values, frozenset)}
+    if len(listed) < len(fields):
+        return records
+    chance = Random(0)
+    return frozenset(
+        function({name: chance.choice(values) for name, values in listed.items()}) for _ in range(_SAMPLE)
+    )
 
 
 def _extremes(s: Value) -> Value:

@@ -20,7 +20,7 @@ from tlaverify.induction.problem.types import build_typing
 from tlaverify.induction.table.ladder import make_cell_prover
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
@@ -124,6 +124,8 @@ class InvariantProof(CellBuilder):
                 yield from map(find_name, proposal.by_action[lemma][column - 1])
 
     def _add_facts(self, key: CellKey, plan: CellPlan, proposal: LemmaProposal) -> CellPlan:
+        if is_builtin(self.types.formula, "TRUE") and not self.lemmas:  # the theorems would need types
+            return plan
         is_learned = proposal.without_goal is None
         if proposal.families and (key.column != NEXT or not is_learned):
             return replace(plan, quorums=True)

@@ -58,6 +58,9 @@ class TermColumns:
         self._add(ref(bound.symbol) for bound in scope)
         self._add(path.term for path in self.paths)
         self._add(self._place_sites(sites))
+        sets = (value for value in evidence[0].instance.constants.values() if isinstance(value, frozenset))
+        self._named: Final = {member for whole in sets for member in whole if isinstance(member, str)}
+        """Many models name their processes by strings."""
         self.keys: Final = [term for term in self.terms if self._is_key(term)]
         """The terms whose values name processes or other things."""
         self._add([*self._look_up_keys()][:_MAX_LOOKUPS])
@@ -136,7 +139,7 @@ class TermColumns:
         self.terms.extend([term for term in dict.fromkeys(terms) if term not in self.terms and self[term]])
 
     def _is_key(self, term: Term) -> bool:
-        if any(isinstance(value, Model) for value in self[term]):
+        if any(isinstance(value, Model) or value in self._named for value in self[term]):
             return True
         domains = (bound.domain or term for bound in self.scope if term == ref(bound.symbol))
         return any(map(self.is_constant, domains))

@@ -25,7 +25,7 @@ from tlaverify.models.traces.walks import Walks
 from tlaverify.solvers.sat import SatSolver
 
 _LIMITS: Final = Limits(listed=100, elements=2, depth=8, numbers=range(-1, 5))
-_MEMORY: Final = 300
+_MEMORY: Final = 150
 _STEP_FORMULAS: Final = 40_000
 """About half a second.  In a larger circuit, each query takes as long as splicing."""
 _LEMMA_FORMULAS: Final = 15_000

@@ -90,7 +90,7 @@ class SupportSearch:
             return self._minimise(known, target)
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
-            new = [p for p in self._premises if self._is_allowed(p) and p not in known]
+            new = [p for p in self._premises if self.is_allowed(p) and p not in known]
             new.sort(key=lambda p: (p not in self.mine.written, len(satisfying([p], states))))
             chosen = self._minimise([*known, *new], target)
             if not (false := [p for p in chosen if p not in known and not self.mine.is_true(p)]):
@@ -101,7 +101,7 @@ class SupportSearch:
     def _collect_premises(self, target: Term, known: Sequence[Term]) -> bool:
         """Add premises until the row holds.  Returns False if a counterexample satisfies all candidates."""
         for circuit in self.circuits:
-            while circuit.find_core([*known, *filter(self._is_allowed, self._premises)], target) is None:
+            while circuit.find_core([*known, *filter(self.is_allowed, self._premises)], target) is None:
                 self._check_deadline()
                 state = circuit.read_counterexample()
                 self._counterexamples.setdefault(target, []).append(state)
@@ -118,12 +118,14 @@ class SupportSearch:
         """Groups of formulas that may exclude the counterexample, the cheapest first."""
         mine = self.mine
         yield mine.written
+        began, read = get_seconds_spent(), mine.conjectures.variables
+        self.deadline += get_seconds_spent() - began  # the first goal computes them for all
         own = set(variables_in(target, mine.system.definitions))
         actions = mine.splicer.list_actions_on(target)
         breaking = [
             n for n in actions if mine.splicer.find_counterexamples(target, [state], n, undefined=True)
         ]
-        causes, read = mine.splicer.find_causes(target, breaking[:1] or actions), mine.conjectures.variables
+        causes = mine.splicer.find_causes(target, breaking[:1] or actions)
         conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
         yield [formula for formula in conjectures if read[formula] <= causes]
         yield conjectures
@@ -133,7 +135,7 @@ class SupportSearch:
 
     def _select_false(self, candidates: Sequence[Term], state: Spliced) -> list[Term]:
         charge(Operation.EVALUATION, len(candidates))
-        new = (c for c in candidates if c not in self._premises and self._is_allowed(c))
+        new = (c for c in candidates if c not in self._premises and self.is_allowed(c))
         false = (c for c in new if not state.walks.test(c)(state.state))
         return list(islice(filter(self._admit, false), _NEW_PREMISES))
 
@@ -141,7 +143,8 @@ class SupportSearch:
         if get_seconds_spent() > self.deadline:
             raise OutOfTime
 
-    def _is_allowed(self, formula: Term) -> bool:
+    def is_allowed(self, formula: Term) -> bool:
+        """Whether the formula may still become a row."""
         return formula not in self.banned and formula not in self._hopeless[self._with_clauses]
 
     def _admit(self, formula: Term) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
@@ -12,16 +12,20 @@ from typing import Final
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, variables_in
-from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
+from tlaverify.search.invariance.stages.mined import propose_with_domains
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SECONDS: Final = 4.0
@@ -41,20 +45,66 @@ def propose_from_cells(run: InferenceRun, with_clauses: bool) -> Proposals[None]
     run.on_status("choosing lemmas for fixed constants")
     if run.shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
         return
-    began = get_seconds_spent()
     try:
         with suspend_checkpoints(), suppress(OutOfTime):
-            if search := _find_search(run):
+            if (search := _find_search(run)) is None:
+                return
+            for walks in search.mine.evidence:
+                walks.check(run.problem.goal)
+            search.deadline = get_seconds_spent() + _SECONDS
+            if not _has_hard_types(run, search):
                 yield from _revise_until_proved(run, search, with_clauses)
+            if _has_hard_types(run, search) and not with_clauses:
+                yield from _propose_with_few_types(run, search)
     except TOO_LARGE:
         run.shared.note_waste(CELLS, inf)
-    run.shared.note_waste(CELLS, get_seconds_spent() - began)
+    else:
+        assert search is not None
+        run.shared.note_waste(CELLS, get_seconds_spent() - search.deadline + _SECONDS)
+
+
+def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
+    """Whether the types of all variables would take the prover longer than any goal, or may be false."""
+    if run.shared.typing is not None:
+        return False
+    system, definitions = run.problem.system, run.problem.system.own
+    has_partial_functions = any(
+        is_builtin(t, "UNION") for t in reached_subterms(search.types.values(), definitions)
+    )
+    if has_partial_functions or (run.is_large and find_uses(system.next, system)):
+        return True
+    return not search.is_allowed(_choose_types(run, search).formula)
+
+
+def _propose_with_few_types(run: InferenceRun, search: SupportSearch) -> Proposals[None]:
+    """Try the goal without types, or with those of its own variables.  Quick mining has more types."""
+    problem, goal, mine = run.problem, run.problem.searched, search.mine
+    if (support := search.find_support([goal], run.shared.proved.statements, False)) is None:
+        return
+    run.supporting = lemmas = [f for f in dict.fromkeys(chain(*support.values())) if f != goal]
+    own = variables_in(goal, problem.system.definitions)
+    if goal == problem.typing.formula or len(own) == len(problem.system.variables):
+        return
+    if not lemmas:
+        yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
+    if not run.has_costly_goal:
+        types = _list_own_types(mine, own)
+        pause(Cost.SEARCH)
+        yield from propose_with_domains(run, mine, [*types, *lemmas], Depth.GLANCE)
+
+
+def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
+    """The type of each variable that gets no value from others.  Of the rest, only what is a sequence."""
+    for variable in variables:
+        root = mine.paths.roots[variable]
+        if get_dependencies(mine.system).reach([variable]).issubset(variables):
+            yield from root.list_type_facts()[-1:]
+        else:
+            shapes = (path.shape for path in root.list_descendants() if path.shape)
+            yield from (shape for shape in shapes if any(is_builtin(t, "Seq") for t in subterms(shape)))
 
 
 def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses: bool) -> Proposals[None]:
-    for walks in search.mine.evidence:
-        walks.check(run.problem.goal)
-    search.deadline = get_seconds_spent() + _SECONDS
     while True:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
         goals = [run.problem.searched, typing.formula]
@@ -71,15 +121,23 @@ def _find_search(run: InferenceRun) -> SupportSearch | None:
     """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
     shared, problem = run.shared, run.problem
     if shared.support is None and problem.typing.missing is None and (mine := run.find_quick_mine()):
-        typing = shared.typing or problem.typing.widen(problem.system.definitions, below=True)
+        typing = shared.typing or _correct_types(problem.typing, mine).widen(
+            problem.system.definitions, below=True
+        )
         shared.support = SupportSearch(mine, typing.types)
         shared.support.add_instance()
     return shared.support if shared.support and shared.support.circuits else None
 
 
+def _correct_types(typing: Typing, mine: Mine) -> Typing:
+    """A type that was read from the first states may lack the values of a deep walk."""
+    false = (v for v, type_ in typing.types.items() if not mine.is_true(builtin("\\in", ref(v), type_)))
+    return typing.with_types({**typing.types, **{v: t for v in false for t in mine.paths.roots[v].types[:1]}})
+
+
 def _choose_types(run: InferenceRun, search: SupportSearch) -> Typing:
     """Widen each type that needs a lemma.  A goal that depends on its bounds gets them as a lemma."""
-    given = run.problem.typing
+    given = _correct_types(run.problem.typing, search.mine)
     natural = given.widen(run.problem.system.definitions).types
     may_grow = get_dependencies(run.problem.system).may_grow  # beyond the numbers of the circuit
     typing = given.with_types({v: natural[v] if may_grow(v) else t for v, t in given.types.items()})
@@ -123,7 +181,9 @@ def _propose(
     lemmas = LemmaProposal(
         tuple(map(wrap, formulas)), needs, families=_guess_families(search.mine, formulas), without_goal=alone
     )
-    proposal = Proposal(replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True)
+    proposal = Proposal(
+        replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True, restate=add_positions
+    )
     if formulas and search.circuits[0].implies([typing.formula, *formulas], goal):
         implication = yield replace(proposal, depth=Depth.BRIEF, aim=Aim.IMPLICATION)
         if implication.holds:
