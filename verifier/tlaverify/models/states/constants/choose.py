@@ -13,6 +13,7 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence
 from typing import Final
 from weakref import WeakKeyDictionary
 
+from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import ORDER, Value
@@ -27,6 +28,8 @@ from tlaverify.models.systems.system import TransitionSystem
 _MAX_CHECKS: Final = 10_000
 _UNDECIDED_COST: Final = 100
 """Cost of an undecided ASSUME against ``_MAX_CHECKS``: the evaluator may have used all its steps on it."""
+_MAX_WORK: Final = 2 * SECOND
+"""If a choice fails so slowly, a set is too large, and the next choice will fail, too."""
 _MAX_CHOICES: Final = 20
 _PROBE_STATES: Final = 200
 """A choice of constants is accepted if this many states can be explored without an error."""
@@ -100,7 +103,10 @@ def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
     """
     refused: NotExplored | None = None
     still: Instance | None = None
+    end = METER.spent + _MAX_WORK
     for constants in itertools.islice(chooser.choose(centred), _MAX_CHOICES):
+        if METER.spent > end and (still or refused):
+            break
         instance = _with(chooser.system, constants, chooser.size)
         try:
             if len(instance.explore(_PROBE_STATES).states) > 1:

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cache
 from itertools import cycle, product
 from typing import Final
 
+from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
+from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.induction.finite.unroll import ShortestViolation, UnrollTask, unroll
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import children
@@ -19,8 +23,11 @@ from tlaverify.models.evaluate.evaluate import evaluate as evaluate_term
 from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.walks import FAILURES, MANY_STATES, WALK_SECONDS, WALK_STATES, Walks
+from tlaverify.solvers.schedule.calls import WorkerCall
+from tlaverify.solvers.schedule.run import run_calls
 
 _LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
@@ -33,6 +40,10 @@ _ROUNDS: Final = 8
 _EXPLORED_STATES: Final = 40_000
 _EXPLORED_SECONDS: Final = 1.5
 """Most open goals are true, so the search in a larger instance gets only one turn."""
+_SYMBOLIC_DEPTH: Final = 10
+_SYMBOLIC_MEMORY: Final = 50
+_SYMBOLIC_BUDGET: Final = 0.002
+"""With these limits on the circuit and the solver, the symbolic search takes about a second."""
 
 
 def walk_larger_instances(problem: Problem, briefly: bool = False) -> Iterator[Walks]:
@@ -93,6 +104,22 @@ def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
             yield Walks(
                 instance, instance.explore(_EXPLORED_STATES, None, lambda _: get_seconds_spent() > end).states
             )
+
+
+def search_symbolically(problem: Problem, instance: Instance, prover: Prover) -> Iterator[Walks]:
+    """The states of short behaviours that violate a goal.  A solver finds a rare choice among many."""
+    system, goals = problem.system, problem.related or (problem.goal,)
+    fixed = FixedSystem.of(instance, [system.init, system.next, *goals], prover.options)
+    fixed = replace(fixed, memory=_SYMBOLIC_MEMORY, budget=_SYMBOLIC_BUDGET)
+    invariants = {str(number): fixed.rename(goal) for number, goal in enumerate(goals)}
+    task = UnrollTask(
+        fixed, fixed.rename(system.init), fixed.rename(system.next), invariants, _SYMBOLIC_DEPTH
+    )
+    events: list[object] = []
+    run_calls([WorkerCall(unroll, task)], prover.pool, lambda _, event: events.append(event))
+    for event in events:
+        if isinstance(event, ShortestViolation):
+            yield Walks(instance, [tuple(state[v] for v in system.variables) for state in event.states])
 
 
 def list_numerals(texts: Sequence[Term], system: TransitionSystem) -> list[int]:

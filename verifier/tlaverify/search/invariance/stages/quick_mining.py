@@ -15,6 +15,7 @@ from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
 from tlaverify.search.infer.mining.walks import (
     explore_one_more_process,
+    search_symbolically,
     walk_corner_cases,
     walk_larger_instances,
 )
@@ -57,6 +58,18 @@ def refute_with_one_more_process(run: InferenceRun) -> None:
     if run.shared.one_more is None:
         run.shared.one_more = [] if run.is_large else [*explore_one_more_process(run.problem)]
     for walks in run.shared.one_more:
+        walks.check(run.problem.goal)
+
+
+def refute_symbolically(run: InferenceRun) -> None:
+    """Search the first steps of an instance with other sizes than the model's.  Raises Violated."""
+    shared = run.shared
+    if shared.symbolic is None:
+        shared.symbolic = []
+        if run.problem.model is not None and (mine := run.find_quick_mine()):
+            instance = mine.evidence[:2][-1].instance
+            shared.symbolic += search_symbolically(run.problem, instance, run.checker.prover)
+    for walks in shared.symbolic:
         walks.check(run.problem.goal)
 
 

@@ -27,6 +27,7 @@ from tlaverify.search.invariance.stages.mined import (
 from tlaverify.search.invariance.stages.quick_mining import (
     propose_own_domains,
     propose_quickly_mined,
+    refute_symbolically,
     refute_with_one_more_process,
     refute_with_unusual_constants,
 )
@@ -127,6 +128,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource(LEARNER, propose_until_late),
     LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
     Refuter("one-more-process", refute_with_one_more_process),
+    Refuter("symbolic", refute_symbolically),
     # A slow learner lets mining go first.
     LemmaSource("mining", propose_mined, when=_was_learner_late),
     LemmaSource("general-resumed", _begin_learner, when=_was_learner_late),

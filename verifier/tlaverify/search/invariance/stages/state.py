@@ -56,6 +56,7 @@ class SharedState:
     larger      the walks with larger constants, once a goal has needed them.
     corners, unusual  short walks with very small, and with large constants.
     one_more    the first states of the model with one more process.
+    symbolic    the violations that bounded model checking has found.
     at_numerals  the walks with constants from the numerals of the module.
     runs        the last inference for each unproved goal.
     easy_lemmas  the conjectures that seem inductive by themselves, once a goal has stayed open.
@@ -75,6 +76,7 @@ class SharedState:
     larger: list[Walks] | None = None
     corners: list[Walks] | None = None
     one_more: list[Walks] | None = None
+    symbolic: list[Walks] | None = None
     unusual: list[Walks] | None = None
     at_numerals: list[Walks] | None = None
     runs: dict[Term, InferenceRun] = field(default_factory=dict)

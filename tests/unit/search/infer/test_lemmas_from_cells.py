@@ -1,0 +1,58 @@
+"""Invariants whose lemmas come from counterexamples for fixed constants, and their false twins."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+pytestmark = pytest.mark.slow
+DATA = Path(__file__).parents[3] / "data" / "stuck"
+FLAGS = ("--jobs", "1", "--no-cache")
+
+
+@pytest.fixture(autouse=True)
+def _copy_models(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(DATA, tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("module", "invariant", "old", "new"),
+    [
+        ("Chair", "OneChair", r" /\ backs[m] = s)", ")"),
+        ("Exporter", "NoLeak", r"@ \o clean", r"@ \o new"),
+        ("Ladder", "Downwards", "Append(painted, up[foot])", r"<<up[foot]>> \o painted"),
+        ("Patching", "Inv", "@ + 1", "@ + 2"),
+        ("Waitlist", "Inv", "s[1] = p ->", "s[1] # p ->"),
+    ],
+)
+def test_the_written_proof_checks_and_fails_for_a_false_twin(
+    module: str, invariant: str, old: str, new: str
+) -> None:
+    question = ["infer", f"{module}.tla", "--property", invariant, "--max-states", "2000", *FLAGS]
+    assert run([*question, "--write", "Written.tla"]) == 0
+    check = ["check", "Written.tla", "--only", "proofs", *FLAGS]
+    assert run(check) == 0
+    file = Path(f"{module}.tla")
+    assert old in (text := file.read_text(encoding="utf-8"))
+    file.write_text(text.replace(old, new), encoding="utf-8")
+    assert run([*check, "--budget", "0.05", "--fail-fast"]) in (10, 11)
+    assert run(question) == 10
+
+
+def test_a_lemma_that_fits_by_chance_is_not_chosen(capsys: pytest.CaptureFixture[str]) -> None:
+    assert (
+        run(["infer", "Migration.tla", "--property", "OneHome", "--max-states", "2000", "--json", *FLAGS])
+        == 0
+    )
+    (check,) = (c for c in json.loads(capsys.readouterr().out)["checks"] if c["name"] == "OneHome")
+    assert 1 <= len(check["lemmas"]) <= 2
+
+
+def test_a_violation_that_needs_a_third_process_is_found() -> None:
+    assert run(["infer", "Notices.tla", *FLAGS]) == 10
