@@ -39,7 +39,8 @@ def test_the_written_proof_checks_and_fails_for_a_false_twin(
     check = ["check", "Written.tla", "--only", "proofs", *FLAGS]
     assert run(check) == 0
     file = Path(f"{module}.tla")
-    assert old in (text := file.read_text(encoding="utf-8"))
+    text = file.read_text(encoding="utf-8")
+    assert old in text
     file.write_text(text.replace(old, new), encoding="utf-8")
     assert run([*check, "--budget", "0.05", "--fail-fast"]) in (10, 11)
     assert run(question) == 10

@@ -15,6 +15,7 @@ from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
+from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.models import decode_state
 from tlaverify.induction.finite.problem import FixedSystem
@@ -29,6 +30,8 @@ _MEMORY: Final = 150
 _STEP_FORMULAS: Final = 40_000
 """About half a second.  In a larger circuit, each query takes as long as splicing."""
 _LEMMA_FORMULAS: Final = 15_000
+_QUERY_SECONDS: Final = 0.25
+"""A goal takes about a hundred queries."""
 
 
 class StepCircuit:
@@ -91,7 +94,10 @@ class StepCircuit:
     def _is_satisfiable(self, assumed: Sequence[Lit]) -> bool:
         circuit = self._grounder.circuit
         has_integers = circuit.arithmetic or circuit.integer_inputs
+        began = get_seconds_spent()
         if has_integers or (answer := self._solver.is_satisfiable(assumed)) is None:
+            raise TooLarge
+        if get_seconds_spent() - began > _QUERY_SECONDS:
             raise TooLarge
         return answer
 

@@ -25,7 +25,7 @@ from tlaverify.search.infer.mining.step_circuit import StepCircuit
 _NEW_PREMISES: Final = 12
 """So many of the candidates that exclude a counterexample enter the circuit."""
 _MAX_FAILURES: Final = 8
-"""There are always further clauses, but those after so many hopeless ones only list special cases."""
+"""There are always further candidates, but those after so many hopeless ones only list special cases."""
 
 Support = dict[Term, list[Term]]
 """For each row, the other conjuncts that it assumes."""
@@ -40,7 +40,8 @@ class SupportSearch:
 
     types     those of the states in the circuits.
     banned    the formulas that are false, too large, or too hard for the prover.
-    deadline  for ``get_seconds_spent``.
+    deadline  for ``get_seconds_spent``, without the ``preparation`` of the conjectures, which serves all
+              goals.
     """
 
     def __init__(self, mine: Mine, types: Mapping[Symbol, Term]) -> None:
@@ -48,7 +49,7 @@ class SupportSearch:
         self._unused = list(mine.evidence)
         self.circuits: Final[list[StepCircuit]] = []
         self.banned: Final[set[Term]] = set()
-        self.deadline = 0.0
+        self.deadline = self.preparation = 0.0
         self._premises: dict[Term, None] = {}
         self._counterexamples: dict[Term, list[Spliced]] = {}
         self._hopeless: dict[bool, set[Term]] = {False: set(), True: set()}
@@ -80,7 +81,7 @@ class SupportSearch:
                 continue
             self._hopeless[with_clauses].add(target)
             failures += 1
-            if target in goals or (with_clauses and failures > _MAX_FAILURES):
+            if target in goals or failures > _MAX_FAILURES:
                 return None
             support = {row: own for row, own in support.items() if target not in own}
 
@@ -119,7 +120,7 @@ class SupportSearch:
         mine = self.mine
         yield mine.written
         began, read = get_seconds_spent(), mine.conjectures.variables
-        self.deadline += get_seconds_spent() - began  # the first goal computes them for all
+        self.preparation += get_seconds_spent() - began
         own = set(variables_in(target, mine.system.definitions))
         actions = mine.splicer.list_actions_on(target)
         breaking = [
@@ -140,7 +141,7 @@ class SupportSearch:
         return list(islice(filter(self._admit, false), _NEW_PREMISES))
 
     def _check_deadline(self) -> None:
-        if get_seconds_spent() > self.deadline:
+        if get_seconds_spent() - self.preparation > self.deadline:
             raise OutOfTime
 
     def is_allowed(self, formula: Term) -> bool:
@@ -164,6 +165,18 @@ class SupportSearch:
                 return None
             needed.update(core)
         return [premise for premise in premises if premise in needed and premise != target]
+
+    def holds_with(self, formulas: Sequence[Term], target: Term) -> bool:
+        """Whether the target's row holds if it assumes those of the formulas that fit into the circuits."""
+        return self.find_core([*filter(self._admit, formulas)], target) is not None
+
+    def has_counterexample(self, target: Term) -> bool:
+        """Whether the first counterexample of the target alone is a real step, without an undefined value."""
+        circuit, splicer = self.circuits[0], self.mine.splicer
+        if circuit.find_core([], target) is not None:
+            return False
+        states = [circuit.read_counterexample()]
+        return any(splicer.find_counterexamples(target, states, n) for n in splicer.list_actions_on(target))
 
     def _minimise(self, premises: Sequence[Term], target: Term) -> list[Term]:
         """A minimal set of premises that prefers the first ones.  All together must suffice."""

@@ -13,19 +13,21 @@ from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, sus
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
+from tlaverify.induction.premises.missing_assumptions import IS_FINITE
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
-from tlaverify.search.invariance.stages.mined import propose_with_domains
+from tlaverify.search.invariance.stages.mined import prove_domains
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SECONDS: Final = 4.0
@@ -36,61 +38,70 @@ CELLS: Final = "cells"
 """The name of this source."""
 
 
-def propose_from_cells(run: InferenceRun, with_clauses: bool) -> Proposals[None]:
-    """``with_clauses``: whether to mine clauses where no conjecture excludes a counterexample."""
+def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[None]:
+    """Raises Violated.  The second round has costlier candidates."""
     # Small goals go first, because the others often need them as lemmas.
-    system = run.problem.system
-    share = len(variables_in(run.problem.searched, system.definitions)) / len(system.variables)
-    pause(share + (Cost.PROOF if with_clauses or run.has_costly_goal else Cost.WRITTEN))
-    run.on_status("choosing lemmas for fixed constants")
-    if run.shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
+    system, shared = run.problem.system, run.shared
+    share = len(variables_in(run.problem.searched, system.definitions)) / max(1, len(system.variables))
+    pause(share + (Cost.PROOF if is_second_round else Cost.WRITTEN))
+    if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
         return
+    run.on_status("choosing lemmas for fixed constants")
     try:
-        with suspend_checkpoints(), suppress(OutOfTime):
-            if (search := _find_search(run)) is None:
-                return
-            for walks in search.mine.evidence:
-                walks.check(run.problem.goal)
-            search.deadline = get_seconds_spent() + _SECONDS
-            if not _has_hard_types(run, search):
-                yield from _revise_until_proved(run, search, with_clauses)
-            if _has_hard_types(run, search) and not with_clauses:
-                yield from _propose_with_few_types(run, search)
+        with suspend_checkpoints():
+            if search := _find_search(run):
+                yield from _take_turn(run, search, is_second_round)
     except TOO_LARGE:
-        run.shared.note_waste(CELLS, inf)
-    else:
-        assert search is not None
-        run.shared.note_waste(CELLS, get_seconds_spent() - search.deadline + _SECONDS)
+        shared.note_waste(CELLS, inf)
+
+
+def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) -> Proposals[None]:
+    for walks in search.mine.evidence:
+        walks.check(run.problem.goal)
+    began = get_seconds_spent() - search.preparation
+    search.deadline = began + _SECONDS
+    with suppress(OutOfTime):
+        if not _has_hard_types(run, search):
+            yield from _revise_until_proved(run, search, with_clauses=is_second_round)
+        if _has_hard_types(run, search):
+            yield from _propose_with_few_types(run, search, with_lemmas=is_second_round)
+    run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
 
 
 def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
     """Whether the types of all variables would take the prover longer than any goal, or may be false."""
     if run.shared.typing is not None:
         return False
-    system, definitions = run.problem.system, run.problem.system.own
+    system = run.problem.system
     has_partial_functions = any(
-        is_builtin(t, "UNION") for t in reached_subterms(search.types.values(), definitions)
+        is_builtin(t, "UNION") for t in reached_subterms(search.types.values(), system.own)
     )
     if has_partial_functions or (run.is_large and find_uses(system.next, system)):
         return True
-    return not search.is_allowed(_choose_types(run, search).formula)
+    types = _choose_types(run, search).formula
+    return not search.is_allowed(types) or (
+        run.is_large and not search.holds_with(search.mine.written, types)
+    )
 
 
-def _propose_with_few_types(run: InferenceRun, search: SupportSearch) -> Proposals[None]:
-    """Try the goal without types, or with those of its own variables.  Quick mining has more types."""
+def _propose_with_few_types(run: InferenceRun, search: SupportSearch, with_lemmas: bool) -> Proposals[None]:
+    """Try the goal without types, and with those of its own variables.  Quick mining has more types."""
     problem, goal, mine = run.problem, run.problem.searched, search.mine
-    if (support := search.find_support([goal], run.shared.proved.statements, False)) is None:
-        return
-    run.supporting = lemmas = [f for f in dict.fromkeys(chain(*support.values())) if f != goal]
     own = variables_in(goal, problem.system.definitions)
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
-    if not lemmas:
+    if with_lemmas:
+        support = search.find_support([goal], run.shared.proved.statements, with_clauses=False) or {}
+        run.supporting = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
+        seems_inductive = bool(run.supporting)
+    else:
+        seems_inductive = not search.has_counterexample(goal)
         yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
-    if not run.has_costly_goal:
-        types = _list_own_types(mine, own)
-        pause(Cost.SEARCH)
-        yield from propose_with_domains(run, mine, [*types, *lemmas], Depth.GLANCE)
+    if seems_inductive and not run.has_costly_goal:
+        domains = yield from prove_domains(run, mine, [goal, *run.supporting])
+        counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in map(ref, own))
+        lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted), *run.supporting]
+        yield Proposal(replace(problem, typing=domains.typing), [*dict.fromkeys(lemmas)], Depth.GLANCE)
 
 
 def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:
@@ -105,7 +116,7 @@ def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]
 
 
 def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses: bool) -> Proposals[None]:
-    while True:
+    while run.shared.wasted.get(CELLS, 0.0) < _MAX_WASTE * run.budget:
         model, typing = run.shared.proved, run.shared.typing or _choose_types(run, search)
         goals = [run.problem.searched, typing.formula]
         if not search.banned.isdisjoint(goals):
@@ -115,6 +126,7 @@ def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses:
             return
         if rejected := (yield from _propose(run, search, typing, support)):
             search.banned.add(rejected)
+            run.shared.note_waste(CELLS, _MAX_WASTE / 2)  # the next choice is mostly as hard to prove
 
 
 def _find_search(run: InferenceRun) -> SupportSearch | None:

@@ -108,15 +108,21 @@ def propose_domains(run: InferenceRun, mine: Mine, depth: Depth) -> Proposals[No
 
 def propose_with_domains(run: InferenceRun, mine: Mine, given: list[Term], depth: Depth) -> Proposals[None]:
     """The goal with these lemmas, and with only the domains of their functions as types."""
-    problem, shared = run.problem, run.shared
-    own = frozenset(variables_in(conjunction([problem.searched, *given]), problem.system.definitions))
-    if own not in shared.domains:
-        shared.domains[own] = Shapes(mine, problem, set(own), set(), only_domains=True)
-    yield from shared.domains[own].complete()
-    lemmas = begin_selection(run, mine, shared.domains[own])
+    problem = run.problem
+    domains = yield from prove_domains(run, mine, [problem.searched, *given])
+    lemmas = begin_selection(run, mine, domains)
     lemmas.selection.require(problem.searched, given)
     lemmas.selection.require(problem.searched, lemmas.selection.list_unused_proved(problem.searched))
     yield from lemmas.propose(depth)
+
+
+def prove_domains(run: InferenceRun, mine: Mine, formulas: Sequence[Term]) -> Proposals[Shapes]:
+    """The domains of the functions that the formulas read, as far as they are inductive."""
+    own, known = frozenset(variables_in(conjunction(formulas), mine.system.definitions)), run.shared.domains
+    if own not in known:
+        known[own] = Shapes(mine, run.problem, set(own), set(), only_domains=True)
+    yield from known[own].complete()
+    return known[own]
 
 
 def _find_mine(run: InferenceRun) -> Mine | None:

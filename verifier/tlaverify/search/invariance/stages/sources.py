@@ -109,9 +109,9 @@ STAGES: Final[tuple[Stage, ...]] = (
     Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
-    LemmaSource(CELLS, partial(propose_from_cells, with_clauses=False)),
+    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False)),
     Refuter("unusual-constants", refute_with_unusual_constants),
-    LemmaSource(CELLS, partial(propose_from_cells, with_clauses=True)),
+    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True)),
     # For a model with many invariants.
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
