@@ -21,13 +21,15 @@ from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
-from tlaverify.search.invariance.stages.mined import prove_domains
+from tlaverify.search.invariance.stages.mined import has_own_lemmas, prove_domains
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SECONDS: Final = 4.0
@@ -36,6 +38,22 @@ _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
 CELLS: Final = "cells"
 """The name of this source."""
+
+
+def should_decide_cells_first(run: InferenceRun) -> bool:
+    """Whether the learners would be slow.  Otherwise they go first, as they find the plainer lemmas."""
+    if run.problem.model is None:  # the walks are then poor evidence
+        return False
+    if run.mines_quickly:
+        return True
+    with suppress(NotExplored):
+        if STRATEGIES["quorum-sequences"].applies(run.problem) or has_own_lemmas(run):
+            return False
+    return run.is_large or run.has_arithmetic
+
+
+def should_decide_cells_late(run: InferenceRun) -> bool:
+    return run.problem.model is not None and not run.is_large and not run.has_arithmetic
 
 
 def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[None]:

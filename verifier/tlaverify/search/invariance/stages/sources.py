@@ -17,7 +17,13 @@ from tlaverify.search.invariance.stages.conjectured import (
     propose_conjectures,
     should_conjecture_first,
 )
-from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
+from tlaverify.search.invariance.stages.from_cells import (
+    CELLS,
+    propose_from_cells,
+    propose_holding,
+    should_decide_cells_first,
+    should_decide_cells_late,
+)
 from tlaverify.search.invariance.stages.mined import (
     has_own_lemmas,
     propose_mined,
@@ -109,9 +115,9 @@ STAGES: Final[tuple[Stage, ...]] = (
     Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
-    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False)),
+    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False), when=should_decide_cells_first),
     Refuter("unusual-constants", refute_with_unusual_constants),
-    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True)),
+    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_first),
     # For a model with many invariants.
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
@@ -129,6 +135,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
     Refuter("one-more-process", refute_with_one_more_process),
     Refuter("symbolic", refute_symbolically),
+    LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_late),
     # A slow learner lets mining go first.
     LemmaSource("mining", propose_mined, when=_was_learner_late),
     LemmaSource("general-resumed", _begin_learner, when=_was_learner_late),
