@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.frontends.cli.start import run
+from tlaverify.search.answers.answer import ProofAttempt
 
 pytestmark = pytest.mark.slow
 
@@ -51,6 +52,21 @@ def test_a_theorem_that_cannot_be_added_fails_the_run(monkeypatch: pytest.Monkey
     before = written("INVARIANT A")
     monkeypatch.setattr("tlaverify.search.repair.run.add_theorem", lambda _, version, *__: version)
     assert written("INVARIANTS A B", "--property", "B", code=11) == before
+
+
+@pytest.mark.parametrize(("checks", "is_joined"), [("A PROPERTY Live", True), ("A C", False)])
+def test_the_names_in_searched_steps_stay(
+    monkeypatch: pytest.MonkeyPatch, checks: str, is_joined: bool
+) -> None:
+    """C needs an induction of its own, so two proofs mean different things by IndInv."""
+
+    def list_definitions(attempt: ProofAttempt) -> set[str]:
+        return {unit.identifier for unit in attempt.checked.source.units if not unit.keyword}
+
+    monkeypatch.setattr("tlaverify.search.answers.collect.find_fixed_names", list_definitions)
+    text = written(f"INVARIANTS {checks}")
+    assert f"THEOREM {checks.rpartition(' ')[2]}Holds" in text and ("<1>0." not in text) == is_joined
+    assert run(["check", str(PROOF), "--jobs", "1"]) == 0
 
 
 def test_a_theorem_with_a_numbered_name_is_kept() -> None:

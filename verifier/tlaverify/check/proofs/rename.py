@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from itertools import count
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof, leaves, replaced
 from tlaverify.check.proofs.module import ModuleUnit
 
 _WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|<\d+>\w+|(?<![\\\w!])(?<![^.]\.)\w+')
@@ -42,13 +42,26 @@ def renamed_step(step: DraftStep, names: Mapping[str, str]) -> DraftStep:
     return replace(step, statement=renamed_text(step.statement, names), proof=proof, premise=premise)
 
 
-def renamed_unit(unit: ModuleUnit, names: Mapping[str, str]) -> ModuleUnit:
-    return replace(
-        unit,
-        name=renamed_text(unit.name, names),
-        statement=renamed_text(unit.statement, names),
-        proof=unit.proof and renamed_proof(unit.proof, names),
-    )
+def cite_as(draft: Draft, names: Mapping[str, str]) -> Draft:
+    """Like ``renamed_proof``, but only for the names after BY and DEF.  No statement changes."""
+
+    def look_up(cited: Iterable[str]) -> tuple[str, ...]:
+        parts = (name.partition("!") for name in cited)
+        found = (names.get(name, name) + mark + member for name, mark, member in parts)
+        return tuple(dict.fromkeys(filter(None, found)))
+
+    proofs = {
+        step: ByProof(look_up(leaf.facts), look_up(leaf.definitions))
+        for step, leaf in leaves(draft, "")
+        if isinstance(leaf, ByProof)
+    }
+    return replaced(draft, proofs, "")
+
+
+def declare_as(unit: ModuleUnit, names: Mapping[str, str]) -> ModuleUnit:
+    """The unit with its new name, and with those of its citations."""
+    name = names.get(unit.identifier, unit.identifier) + unit.name.removeprefix(unit.identifier)
+    return replace(unit, name=name, proof=unit.proof and cite_as(unit.proof, names))
 
 
 def numbered(draft: Draft, level: int = 1) -> Draft:

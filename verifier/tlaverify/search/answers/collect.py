@@ -6,7 +6,7 @@ another name for a definition of the user's, disappears.
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import takewhile
 from typing import Final
@@ -14,7 +14,7 @@ from typing import Final
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.check.proofs.rename import renamed_text, renamed_unit
+from tlaverify.check.proofs.rename import cite_as, words_in
 from tlaverify.induction.graph.cells import CellProof, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, Role, print_formula
 from tlaverify.induction.graph.minimise import check_edits
@@ -29,21 +29,22 @@ from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.printing import ONE_LINE
 from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.joined_names import JoinedNames, NameClash, find_fixed_names
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.proof import InvariantProof
-from tlaverify.search.properties.proof.module import build_abbreviated_proof
+from tlaverify.search.properties.proof.module import build_abbreviated_proof, build_property_proof
 
 
 def collect_proofs(
     proofs: Iterable[tuple[str, ProofAttempt]], simpler: Mapping[Term, Term], abbreviate: bool
 ) -> tuple[WrittenGraph, Outline]:
-    """Build the graph and the outline.  ``outline.theorems`` has the order of the proofs.
+    """Build the graph and the outline.  ``outline.theorems`` has the order of the proofs.  Raises NameClash.
 
     proofs      at least one proved attempt, each with the preferred name of its theorem.
     simpler     the formula to use in place of a lemma.
     abbreviate  whether temporal proofs get names for repeated formulas.
     """
-    found = [(theorem, attempt, _choose_source(attempt, abbreviate)) for theorem, attempt in proofs]
+    found = [(theorem, attempt, _write_source(attempt, abbreviate, {})) for theorem, attempt in proofs]
     first = found[0][1].checked
     graph = WrittenGraph(first.proof.problem.system)
     extends = deduplicate(name for _, _, source in found for name in source.extends)
@@ -54,18 +55,22 @@ def collect_proofs(
         words = {word for unit in source.units for word in list_words(unit)}
         outline.declared.update(program.main.scope.names)
         outline.taken.update(words.union(program.main.scope.names) - {u.identifier for u in source.units})
-    by_content: dict[Hashable, str] = {}
+    joined = JoinedNames(outline, {name for _, attempt, _ in found for name in find_fixed_names(attempt)})
     for theorem, attempt, source in found:
-        _Entry(graph, outline, attempt, simpler, by_content).add(theorem, source)
+        _Entry(graph, outline, attempt, simpler, joined).add(theorem, source, abbreviate)
     _share_stuttering_definitions(outline)
     return graph, outline
 
 
-def _choose_source(attempt: ProofAttempt, abbreviate: bool) -> ProofModule:
-    source, plan = attempt.checked.source, attempt.temporal and attempt.temporal.plan
-    if abbreviate and plan and not plan.searched:
+def _write_source(attempt: ProofAttempt, abbreviate: bool, names: Mapping[str, str]) -> ProofModule:
+    """The attempt's module with these names.  The graph replaces its lemmas of cells."""
+    source, plan = attempt.checked.source, attempt.temporal.plan if attempt.temporal else None
+    if plan is None:
+        return replace(source, units=tuple(attempt.checked.proof.declare_units(source.units, names)))
+    plan = replace(plan, names=names)
+    if abbreviate and not plan.searched:
         return build_abbreviated_proof(plan)
-    return source
+    return build_property_proof(plan)[0]
 
 
 def _share_stuttering_definitions(outline: Outline) -> None:
@@ -80,7 +85,7 @@ def _share_stuttering_definitions(outline: Outline) -> None:
 
 
 class _Entry:
-    """Enters one proof.  ``by_content`` has the names of all units and conjuncts so far."""
+    """Enters one proof."""
 
     def __init__(
         self,
@@ -88,18 +93,30 @@ class _Entry:
         outline: Outline,
         attempt: ProofAttempt,
         simpler: Mapping[Term, Term],
-        by_content: dict[Hashable, str],
+        joined: JoinedNames,
     ) -> None:
         self._graph, self._outline, self._attempt = graph, outline, attempt
-        self._simpler, self._by_content = simpler, by_content
+        self._simpler, self._joined = simpler, joined
         self._proof: Final = attempt.checked.proof
         self._names: Final[dict[str, str]] = {}
         """The name in the graph for each name in the proof; empty for a conjunct that says nothing."""
         self._abbreviations: list[str] = []
         """The definitions that the step goals use in the written proof, but not in the found one."""
         self._definitions: Final[dict[str, ModuleUnit]] = {}
+        self._places: Final[dict[str, dict[str, ModuleUnit]]] = {}
+        """For each unit that is new to the outline, its place there."""
 
-    def add(self, theorem: str, source: ProofModule) -> None:
+    def add(self, theorem: str, source: ProofModule, abbreviate: bool) -> None:
+        self._name_units(theorem, source)
+        if any(self._rename(name) != name for name in find_fixed_names(self._attempt)):
+            raise NameClash
+        written = _write_source(self._attempt, abbreviate, self._names)
+        for old, new in zip(source.units, written.units, strict=True):
+            if place := self._places.get(old.identifier):
+                place[new.identifier] = replace(new, keyword=place[new.identifier].keyword)
+
+    def _name_units(self, theorem: str, source: ProofModule) -> None:
+        """Add the rows, and reserve a name and a place for each other unit."""
         proof, outline, title = self._proof, self._outline, theorem.removesuffix("Holds")
         *units, last = source.units
         found = {unit.name for unit in self._attempt.checked.source.units}
@@ -117,13 +134,13 @@ class _Entry:
                     self._names[proof.step_lemma] = self._add_step_lemma(induction, title)
                 place = outline.below
             elif unit.name in proof.outline.assumptions or unit.keyword == "ASSUME":
-                self._add_unit(unit, self._names, outline.assumptions)
+                self._add_unit(unit, outline.assumptions)
             elif unit.name not in (proof.whole, proof.initiation, proof.step_lemma):
-                self._add_unit(unit, self._names, outline.below if unit.title else place)
+                self._add_unit(unit, outline.below if unit.title else place)
         outline.facts.update({self._rename(name): formula for name, formula in self._list_facts()})
-        name = outline.take_name(theorem)
+        name = self._names[last.name] = outline.take_name(theorem)
         outline.theorems[name] = roots
-        outline.below[name] = replace(renamed_unit(last, self._names), name=name)
+        outline.below[name], self._places[last.name] = last, outline.below
 
     def _rename(self, name: str) -> str:
         return self._names.get(name, name)
@@ -133,15 +150,24 @@ class _Entry:
             deduplicate(map(self._rename, proof.facts)), deduplicate(map(self._rename, proof.definitions))
         )
 
-    def _add_unit(self, unit: ModuleUnit, names: Mapping[str, str], place: dict[str, ModuleUnit]) -> None:
+    def _rename_cell(self, cell: CellProof) -> CellProof:
+        return replace(
+            cell,
+            conjunct=self._rename(cell.conjunct),
+            premises=deduplicate(map(self._rename, cell.premises)),
+            primed=deduplicate(map(self._rename, cell.primed)),
+            proof=cite_as(cell.proof, self._names),
+            cases=tuple(map(self._rename_cell, cell.cases)),
+        )
+
+    def _add_unit(self, unit: ModuleUnit, place: dict[str, ModuleUnit]) -> None:
         """Add the unit unless there is an equal one."""
-        parameters = unit.name.removeprefix(unit.identifier)
-        keyword = unit.keyword.replace("THEOREM", "LEMMA")
-        content = keyword, parameters, renamed_text(unit.statement, names)
-        if content not in self._by_content:
-            name = self._by_content[content] = self._outline.take_name(unit.title or unit.identifier)
-            place[name] = replace(renamed_unit(unit, names), keyword=keyword, name=name + parameters)
-        self._names[unit.identifier] = self._by_content[content]
+        own, keyword = unit.identifier, unit.keyword.replace("THEOREM", "LEMMA")
+        meanings = tuple(map(self._rename, words_in(unit.statement)))
+        content = keyword, unit.name.removeprefix(own), unit.statement, meanings
+        self._names[own], is_new = self._joined.choose(content, own, unit.title or own)
+        if is_new:
+            place[self._names[own]], self._places[own] = replace(unit, keyword=keyword), place
 
     def _find_role(self, name: str) -> Role:
         if name == self._proof.types.name:
@@ -152,18 +178,18 @@ class _Entry:
         row = self._proof.graph.rows[unit.name]
         formula, role = self._simpler.get(row.formula, row.formula), self._find_role(unit.name)
         is_required = role is Role.TYPES or (role is Role.GOAL and self._attempt.temporal is None)
-        if is_builtin(formula, "TRUE") and not is_required:
+        is_free = unit.name not in self._joined.fixed
+        if is_free and is_builtin(formula, "TRUE") and not is_required:
             return ""
         text = print_formula(formula, self._proof.problem.system)
-        if isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
+        if is_free and isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED and text.isidentifier():
             return text
-        if known := self._by_content.get(canonical(formula)):
-            return known
         preferred, comment = "Types" if role is Role.TYPES else unit.name, unit.comment
         if role is Role.GOAL:
             preferred, comment = f"{title}Inv", comment or Comment.RESTATED
-        name = self._by_content[canonical(formula)] = self._outline.take_name(preferred)
-        self._definitions[name] = ModuleUnit("", name, text, comment=comment)
+        name, is_new = self._joined.choose(canonical(formula), unit.name, preferred)
+        if is_new:
+            self._definitions[name] = ModuleUnit("", name, text, comment=comment)
         return name
 
     def _add_rows(self) -> tuple[InductionLemmas, tuple[str, ...]]:
@@ -174,7 +200,8 @@ class _Entry:
             f for _, f in self._attempt.assumptions if is_builtin(f, "=") and f not in own
         )
         if restrictions not in outline.inductions:
-            whole, initiation, consecution = map(outline.take_name, THEOREMS[:3])
+            whole, _ = self._joined.choose(restrictions, proof.whole, THEOREMS[0])
+            initiation, consecution = map(outline.take_name, THEOREMS[1:3])
             outline.inductions[restrictions] = InductionLemmas(whole, initiation, consecution)
         induction = outline.inductions[restrictions]
         self._names[proof.whole] = induction.name
@@ -207,8 +234,8 @@ class _Entry:
             formula=self._simpler.get(row.formula, row.formula),
             role=self._find_role(name) if initiation else Role.STEP_GOAL,
             definition=unit.statement,
-            initiation=initiation and initiation.rename(self._names),
-            consecution=consecution.rename(self._names),
+            initiation=initiation and self._rename_cell(initiation),
+            consecution=self._rename_cell(consecution),
             restrictions=restrictions,
             comment=unit.comment,
         )

@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.check.proofs.draft import ByProof, DraftStep
+from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
+from tlaverify.check.proofs.rename import declare_as
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
@@ -58,6 +59,19 @@ class InvariantProof(CellBuilder):
             self.goal,
             DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated), premise=self.whole),
         )
+
+    def declare_units(self, units: Iterable[ModuleUnit], names: Mapping[str, str]) -> Iterator[ModuleUnit]:
+        """Give the proof's units these names, and state its last theorem with them."""
+        whole, goal = (names.get(name, name) for name in (self.whole, self.goal))
+        for unit in units:
+            if unit.name != self.safe:
+                yield declare_as(unit, names)
+                continue
+            assert isinstance(unit.proof, StepsProof)
+            link, qed = unit.proof.steps
+            proof = StepsProof((replace(link, statement=f"{whole} => {goal}", premise=whole), qed))
+            statement = f"{self.scope.specification} => []{goal}"
+            yield declare_as(replace(unit, statement=statement, proof=proof), names)
 
     def _derive_goal(self, stated: Conjunct) -> ByProof:
         if not self.restated:

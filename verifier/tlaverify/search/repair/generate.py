@@ -31,6 +31,7 @@ from tlaverify.models.modelcheck.results import CheckKind
 from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.answers.answer import InferReport, ProofAttempt
 from tlaverify.search.answers.collect import collect_proofs, simplify_lemmas
+from tlaverify.search.answers.joined_names import NameClash
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.repair.citations import add_citations, expand_new_definitions
@@ -149,7 +150,10 @@ def _write_from_graph(
         bench.learn(attempt.checked.obligations, attempt.checked.results)
     for restate, shorten in ((True, True), (False, True), (False, False)):
         simpler = simplify_lemmas((proofs[name] for name in checks), bench.trials) if restate else {}
-        graph, outline = collect_proofs(named, simpler, abbreviate=shorten)
+        try:
+            graph, outline = collect_proofs(named, simpler, abbreviate=shorten)
+        except NameClash:
+            return None
         if shorten:
             _shorten(graph, outline, bench.trials, is_final=recipe is not None, restate=restate)
         else:

@@ -175,7 +175,7 @@ class LivenessProof:
     @property
     def _state_premises(self) -> tuple[str, str]:
         """The definitions by which the invariant implies the premises about single states."""
-        return self._w.invariance.whole, self._w.invariance.goal
+        return self._w.whole, self._w.goal
 
     def _prove_first_stage(self, outer: StepList) -> Draft:
         w, steps, ranking, claim, fact = self._w, outer.nest(), self._ranking, self._claim, self._fact[0]
@@ -188,7 +188,7 @@ class LivenessProof:
         named = w.invariance.scope.list_definitions([ranking.trigger])
         cited.append(steps.add(f"{first} => {fact}", by(unfold=[*self._state_premises, fact, *named])))
         kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, *(f"({p})'" for p in pending)])
-        proof = by(w.invariance.step_lemma, unfold=[self._premises[0], fact])
+        proof = by(w.step_lemma, unfold=[self._premises[0], fact])
         return steps.conclude(by(self._safety, *cited, steps.add(f"{kept} => {fact}'", proof), "PTL"))
 
     def _remove_enabled(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
@@ -215,7 +215,7 @@ class LivenessProof:
             known += [f"[{fact}]_{w.subscript}"] if self._is_action(i) else [fact, f"{fact}'"]
         now = steps.add(" /\\ ".join(known), by(self._safety, outer.upcoming if earlier else "", "PTL"))
         name = self._premises[k - self._first + bool(self._ranking.kept)]
-        premise = steps.add(name, by(now, w.invariance.step_lemma))
+        premise = steps.add(name, by(now, w.step_lemma))
         follows = by(now, premise, unfold=[name, *self._list_unfolded_facts(earlier)])
         if not component.bounds:
             return self._prove_for_one(steps, k, component, follows, now)

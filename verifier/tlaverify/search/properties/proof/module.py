@@ -8,6 +8,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.rename import cite_as
 from tlaverify.check.proofs.spelling import as_operand
 from tlaverify.induction.graph.assumption_units import name_assumption, write_added_assumption
 from tlaverify.kernel.term import Apply, Term
@@ -36,6 +37,7 @@ class PropertyPlan:
     origin     the name of the TLC configuration in which they hold.
     exact      formulas of ``MappedAction.exact`` that get a theorem each.
     searched   proofs from ``verify prove`` that replace the planned ones, by the id of their step.
+    names      the names of the units in a module that the proof shares with others.
     """
 
     formula: Term
@@ -46,6 +48,7 @@ class PropertyPlan:
     origin: str = ""
     exact: tuple[Term, ...] = ()
     searched: Mapping[str, Draft] = field(default_factory=dict)
+    names: Mapping[str, str] = field(default_factory=dict)
 
 
 def build_property_proof(plan: PropertyPlan) -> tuple[ProofModule, Mapping[str, Term]]:
@@ -62,13 +65,13 @@ def build_abbreviated_proof(plan: PropertyPlan) -> ProofModule:
 class _Builder:
     def __init__(self, plan: PropertyPlan) -> None:
         self._plan, self._invariance = plan, plan.premises
-        self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables)
+        self._w: Final = ProofWriter(self._invariance, plan.formula, plan.variables, plan.names)
         self._assumed: Final = {self._w.take_name(name_assumption(f)): f for f in plan.assumed}
         self._w.assumed.extend(self._assumed)
         self._always: Final = self._w.name("Invariance")
         self._title: Final = name_property(plan.formula)
         self._fairness: Final = FairnessLemmas(self._w, [b for r in plan.parts for b in r.part.bounds])
-        self._steps: Final = {c.formula: c.name for c in plan.premises.step_goals}
+        self._steps: Final = {c.formula: self._w.look_up(c.name) for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
 
     def write_abbreviated(self) -> ProofModule:
@@ -87,6 +90,7 @@ class _Builder:
 
     def write_module(self) -> ProofModule:
         base = self._invariance.write_module()
+        declared = self._invariance.declare_units(base.units, self._plan.names)
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
         counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
         finite = any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components)
@@ -102,16 +106,19 @@ class _Builder:
             ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}", instance_of=name)
             for name in rules
         ]
+        searched = {}
+        for step, draft in self._plan.searched.items():
+            _, theorem, *labels = step.split("!")
+            searched["!".join((self._w.look_up(theorem), *labels))] = cite_as(draft, self._plan.names)
         units = (
-            replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
-            for u in self._write_units()
+            replace(u, proof=u.proof and replaced(u.proof, searched, u.name)) for u in self._write_units()
         )
-        premises = add_titles(base.units, self._title, self._plan.parts, self._steps, self._invariance.goal)
+        premises = add_titles(declared, self._title, self._plan.parts, self._steps, self._w.goal)
         return ProofModule(base.name, tuple(extends), (*premises, *instance, *units))
 
     def _write_units(self) -> Iterator[ModuleUnit]:
         w, invariance = self._w, self._invariance
-        specification, whole = w.specification, invariance.whole
+        specification, whole = w.specification, w.whole
         for name, formula in self._assumed.items():
             yield write_added_assumption(name, w.print_line(formula), self._plan.origin)
         for name, formula in self.exact.items():
@@ -121,9 +128,8 @@ class _Builder:
             yield ModuleUnit("THEOREM", name, statement, w.prove_by_invariant([formula]))
         always = f"{w.print_operand(w.system.init)} /\\ []{w.invariant} /\\ []{w.next}"
         safe = invariance.safe if invariance.restated else ""
-        cited = by(
-            invariance.initiation, invariance.consecution, safe, "PTL", unfold=invariance.scope.opening
-        )
+        lemmas = map(w.look_up, (invariance.initiation, invariance.consecution, safe))
+        cited = by(*lemmas, "PTL", unfold=invariance.scope.opening)
         yield ModuleUnit("LEMMA", self._always, f"{specification} => {always}", cited)
         theorems = list(self._write_theorems())  # this finds out which fairness conditions are cited
         yield from self._fairness.units
@@ -189,7 +195,7 @@ class _Builder:
     ) -> list[str]:
         w, invariance, system, bounds = self._w, self._invariance, self._w.system, reduced.part.bounds
         formula, known = w.print_conjunct(claim.formula, bounds), f"{w.invariant} /\\ {w.next}"
-        unfold = [invariance.whole, invariance.goal, *premises] if reduced.states else premises
+        unfold = [w.whole, w.goal, *premises] if reduced.states else premises
         if reduced.mapped:
             abstract = reduced.mapped[0].abstract
             actions = actions_of(system.module, abstract.args[0], system.place)
@@ -208,10 +214,10 @@ class _Builder:
                 f"{w.next} /\\ {every} => {formula}",
                 by(stutters, unfold=[*premises, *invariance.scope.name_symbols(above)]),
             )
-            return [cases, invariance.step_lemma]
+            return [cases, w.step_lemma]
         if reduced.stable != TRUE:
             stable = as_operand(w.spell(reduced.stable, bounds))
             trigger = w.print_conjunct(claim.trigger, bounds)
             formula = f"({trigger} => {stable}) /\\ ({stable} => {stable}' /\\ {formula})"
         tables = [steps.add(w.print_line(fact), w.prove_by_definitions([fact])) for fact in reduced.tables]
-        return [steps.add(f"{known} => {formula}", by(invariance.step_lemma, *tables, unfold=unfold))]
+        return [steps.add(f"{known} => {formula}", by(w.step_lemma, *tables, unfold=unfold))]

@@ -111,7 +111,7 @@ class FairnessLemmas:
                 proof = steps.conclude(by(steps.add(f"ASSUME {text} PROVE []{text}", kept), unfold=unfold))
             else:
                 text, proof = w.print_conjunct(source, self._declared), by("PTL", unfold=unfold)
-            name = w.take_name(f"{text}Always" if quantified else f"{find_subject(source)}Fairness")
+            name = w.take_name("AllFairAlways" if quantified else f"{find_subject(source)}Fairness")
             self.units.append(ModuleUnit("LEMMA", name, f"{w.specification} => []{text}", proof))
             self._lemmas[source] = name, text
         return self._lemmas[source]

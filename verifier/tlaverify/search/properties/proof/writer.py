@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -87,7 +87,7 @@ class StepList:
 
 
 def by(*facts: str, unfold: Iterable[str] = ()) -> ByProof:
-    return ByProof(tuple(dict.fromkeys(f for f in facts if f)), tuple(dict.fromkeys(unfold)))
+    return ByProof(tuple(dict.fromkeys(f for f in facts if f)), tuple(dict.fromkeys(filter(None, unfold))))
 
 
 class ProofWriter:
@@ -95,24 +95,34 @@ class ProofWriter:
 
     formula    the property.
     variables  the names of the property's variables, which are constants in the proof.
+    names      see ``PropertyPlan``.
     assumed    the names of the assumptions that a step may cite.
     invariant  the state predicate that the invariance proof has established.
     """
 
-    def __init__(self, invariance: InvariantProof, formula: Term, variables: Iterable[str] = ()) -> None:
+    def __init__(
+        self,
+        invariance: InvariantProof,
+        formula: Term,
+        variables: Iterable[str] = (),
+        names: Mapping[str, str] | None = None,
+    ) -> None:
+        self._joined: Final = names or {}
         self.invariance: Final = invariance
         self.system: Final[TransitionSystem] = invariance.problem.system
         self.abbreviations: Final = Abbreviations()
-        self.assumed: Final = [*invariance.assumed]
+        self.assumed: Final = [*map(self.look_up, invariance.assumed)]
         module = self.system.module
         claims = (
             t for t in module.theorems if isinstance(t.statement, Term) and formula in subterms(t.statement)
         )
         self.spelling: Final = Spelling(module.scope, (formula, self.system.specification), claims)
-        whole, goal = invariance.whole, invariance.goal
-        self.invariant: Final = f"({whole} /\\ {goal})" if invariance.restated else whole
+        self.whole: Final = self.look_up(invariance.whole)
+        self.goal: Final = self.look_up(invariance.goal)
+        self.step_lemma: Final = self.look_up(invariance.step_lemma)
+        self.invariant: Final = f"({self.whole} /\\ {self.goal})" if invariance.restated else self.whole
         self._names = NamesAt(self.system.module.scope)
-        self._local: Final = {*variables, *self.assumed}
+        self._local: Final = {*variables, *invariance.assumed}
         self._taken: Final = invariance.scope.taken.difference(invariance.scope.optional.values())
         self._chosen: Final[dict[str, str]] = {}
         self.specification: Final = invariance.scope.print_specification(self._local)
@@ -131,7 +141,11 @@ class ProofWriter:
         """A name that nothing else has; another one for each call."""
         name = free_name(preferred, lambda n: n in self._taken or n in self._local, first=2)
         self._local.add(name)
-        return name
+        return self.look_up(name)
+
+    def look_up(self, name: str) -> str:
+        """The name to write for a unit of the proof."""
+        return self._joined.get(name, name)
 
     def print_line(self, term: Term) -> str:
         return show(term, ONE_LINE, avoid=self._local, names=self._names)
@@ -176,8 +190,8 @@ class ProofWriter:
     def prove_by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:
         """Like ``prove_by_definitions``, for a step that also needs the invariant."""
         invariance = self.invariance
-        own = invariance.list_definitions(invariance.graph.conjuncts)
-        return self.prove_by_definitions(terms, *facts, unfold=(*unfold, invariance.whole, *own))
+        own = map(self.look_up, invariance.list_definitions(invariance.graph.conjuncts))
+        return self.prove_by_definitions(terms, *facts, unfold=(*unfold, self.whole, *own))
 
     def list_temporal(self, *terms: Term) -> tuple[str, ...]:
         """The names of the temporal definitions under the terms, and of the sets that are spelt out."""
