@@ -131,3 +131,28 @@ def test_only_a_slow_cluster_is_left(
     assert "all 28561 states" in folder.output
     assert ("50% of this machine's speed" in folder.output) == is_left
     assert ("without the cluster" in folder.output) == is_left
+
+
+def script_trial(monkeypatch: pytest.MonkeyPatch, seconds_per_wave: float) -> None:
+    class Scripted(ClusterTrial):
+        def record(self, work: int, seconds: float) -> str:
+            return super().record(work, seconds_per_wave)
+
+    monkeypatch.setattr(traversal, "ClusterTrial", lambda _: Scripted(seconds_per_wave))
+
+
+def test_cheap_states_cause_no_connection(folder: Folder, monkeypatch: pytest.MonkeyPatch) -> None:
+    script_trial(monkeypatch, 1e-6)
+    folder.module("M", GRID, BASE + "CHECK_DEADLOCK FALSE")
+    assert folder.verify(f"{CHECK} --cluster tcp://127.0.0.1:1") == 0
+    assert "all 28561 states" in folder.output and "packing them takes" in folder.output
+
+
+def test_a_small_cluster_gets_no_states(
+    folder: Folder, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    script_trial(monkeypatch, 1000)
+    monkeypatch.delattr(pool.ClusterPool, "submit")
+    folder.module("M", GRID, BASE + "CHECK_DEADLOCK FALSE")
+    assert folder.verify(f"check M.cfg --no-cache -j2 --cluster {cluster.address}") == 0
+    assert "all 28561 states" in folder.output and "fewer than 4 workers" in folder.output

@@ -7,14 +7,17 @@ process computes whatever they do not deliver, and only it reports findings.
 from __future__ import annotations
 
 import os
+import pickle
+import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from statistics import median
 from typing import Any, Final, NamedTuple, TypeVar
 
 from tlaverify.models.modelcheck.parcels import Parcel, Parcels
 from tlaverify.models.modelcheck.resources import Cluster
 from tlaverify.models.modelcheck.space import StateSpace
-from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda
+from tlaverify.models.modelcheck.waves import KEYS_IN, Agenda, ChunkWorkers
 from tlaverify.models.modelcheck.workers import WorkBatch
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Notes
@@ -26,6 +29,10 @@ _LOCAL_PERIODS: Final = 5
 """A shorter exploration would not repay the start of the cluster."""
 _REMOTE_PERIODS: Final = 2
 """In the first one, the workers load the model and fill their caches."""
+_MAX_SHIPPING: Final = 0.7
+"""Of the time of a local wave.  Dask's client and the merge take the rest."""
+_WORKERS_PER_JOB: Final = 2
+"""A cluster's worker has less than half the speed of a local one: it ships, and shares no caches."""
 
 
 class ChunkTask(NamedTuple):
@@ -63,13 +70,21 @@ class RemoteModel:
 class ClusterTrial:
     """Compares the speed of this machine with that of the cluster, which includes shipping (ADR 101).
 
-    Each side explores for some periods, and its last one counts.  No result depends on which side wins.
+    Each side explores for some periods, and its last one counts.  The cluster gets no turn if a rehearsal
+    shows that it cannot win.  No result depends on which side wins.
     """
 
     def __init__(self, period: float) -> None:
         self._period: Final = period
         self._speeds: Final[list[float]] = []
         self._work, self._seconds = 0, 0.0
+        self.shipping = 0.0
+        """The seconds that this process would have needed to ship the present wave."""
+        self._shares: Final[list[float]] = []
+
+    @property
+    def is_rehearsing(self) -> bool:
+        return len(self._speeds) == _LOCAL_PERIODS - 1
 
     @property
     def is_remote(self) -> bool:
@@ -78,12 +93,17 @@ class ClusterTrial:
 
     def record(self, work: int, seconds: float) -> str:
         """Count a wave.  If the cluster loses the trial with it, return the reason."""
+        if self.is_rehearsing and seconds:
+            self._shares.append(self.shipping / seconds)
+            self.shipping = 0.0
         self._work += work
         self._seconds += seconds
         if not 0 < self._period <= self._seconds:
             return ""
         self._speeds.append(self._work / self._seconds)
         self._work, self._seconds = 0, 0.0
+        if len(self._speeds) == _LOCAL_PERIODS and (share := median(self._shares)) > _MAX_SHIPPING:
+            return f"shipping the states does not pay: packing them takes {share:.0%} of the time to explore"
         if len(self._speeds) != _LOCAL_PERIODS + _REMOTE_PERIODS:
             return ""
         local, remote = self._speeds[_LOCAL_PERIODS - 1], self._speeds[-1]
@@ -92,6 +112,40 @@ class ClusterTrial:
         return (
             f"shipping the states does not pay: the cluster had {remote / local:.0%} of this machine's speed"
         )
+
+
+class RehearsingWorkers:
+    """Local workers that tell a trial how long shipping would take.  They pack one chunk of each batch."""
+
+    def __init__(self, workers: ChunkWorkers, space: StateSpace, trial: ClusterTrial) -> None:
+        self._workers, self._trial = workers, trial
+        self._parcels: Final = Parcels(space.layout)
+
+    def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
+        self._workers.start(jobs, functions)
+
+    def submit(self, function: Callable[[A], R], chunks: Sequence[A]) -> WorkBatch[A, R]:
+        return self._workers.submit(function, chunks)
+
+    def results(self, batch: WorkBatch[A, R]) -> list[R]:
+        results = self._workers.results(batch)
+        self._rehearse(batch.function, batch.chunks, results)
+        return results
+
+    def map(self, function: Callable[[A], R], chunks: Sequence[A]) -> list[R]:
+        results = self._workers.map(function, chunks)
+        self._rehearse(function, chunks, results)
+        return results
+
+    def _rehearse(self, function: Callable[[A], R], chunks: Sequence[A], results: Sequence[R]) -> None:
+        if not chunks or not self._trial.is_rehearsing:
+            return
+        keys_in, middle = KEYS_IN[function.__name__], len(chunks) // 2
+        reply = pickle.dumps(self._parcels.pack(results[middle], keys_in.result))  # a worker's part
+        begin = time.perf_counter()
+        pickle.dumps(self._parcels.pack(chunks[middle], keys_in.chunk))
+        self._parcels.unpack(pickle.loads(reply), keys_in.result)
+        self._trial.shipping += len(chunks) * (time.perf_counter() - begin)
 
 
 class ClusterWorkers:
@@ -115,6 +169,14 @@ class ClusterWorkers:
             if not self._submitted:
                 raise
             self.give_up(str(problem))
+
+    def leave_if_small(self, jobs: int) -> None:
+        """Give up a cluster that cannot beat so many local processes.  Raises ValueError like ``begin``."""
+        self._cluster = self._cluster or self._model.connect()
+        if self._cluster.count_workers() < _WORKERS_PER_JOB * jobs:
+            self.give_up(
+                f"shipping the states does not pay with fewer than {_WORKERS_PER_JOB * jobs} workers"
+            )
 
     def start(self, jobs: int, functions: Sequence[Callable[[Any], Any]]) -> None:
         """The cluster's workers run already."""

@@ -14,7 +14,7 @@ from typing import Final
 
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.modelcheck.checks import Checks
-from tlaverify.models.modelcheck.cluster import ClusterTrial, ClusterWorkers, RemoteModel
+from tlaverify.models.modelcheck.cluster import ClusterTrial, ClusterWorkers, RehearsingWorkers, RemoteModel
 from tlaverify.models.modelcheck.graph import ExploredGraph
 from tlaverify.models.modelcheck.model import FiniteModel
 from tlaverify.models.modelcheck.reduction import fingerprints
@@ -170,7 +170,9 @@ class Traversal:
         was_remote = self._trial.is_remote
         if reason := self._trial.record(work, seconds):
             self._cluster.give_up(reason)
-        if reason or was_remote != self._trial.is_remote:
+        elif was_remote != self._trial.is_remote:
+            self._cluster.leave_if_small(self.jobs(parallel=True))
+        if was_remote != (self._trial.is_remote and self._cluster.is_usable):
             self.end_waves()
 
     def _read_ahead(self, count: int) -> int:
@@ -212,10 +214,13 @@ class Traversal:
             action_constraints=self.action_constraints,
             agenda=agenda,
         )
-        if remotely and self._cluster is not None and self._cluster.is_usable:
+        if self._cluster is None or not self._cluster.is_usable:
+            return Waves(self._space, self._graph, self._workers, expected)
+        if remotely:
             self._cluster.begin(agenda)
             return Waves(self._space, self._graph, self._cluster, expected)
-        return Waves(self._space, self._graph, self._workers, expected)
+        workers = RehearsingWorkers(self._workers, self._space, self._trial)
+        return Waves(self._space, self._graph, workers, expected)
 
     def _wave(self, room: int, limit: int, parallel: bool) -> None:
         if not self.is_wide and len(self._graph.parents) >= self._resources.workers_from:

@@ -97,6 +97,10 @@ class ClusterPool:
         self._flights.clear()
         self._client.close(timeout=2)
 
+    def count_workers(self) -> int:
+        """The number of processes.  Raises ClusterProblem."""
+        return len(self._matching_workers(strict=False))
+
     def submit(self, function: Callable[[Any], Any], arguments: Sequence[Any], priority: int) -> list[Any]:
         """Start a call for each argument.  Returns the futures for ``gather``.  Raises ClusterProblem."""
         call, pickled = partial(call_here, versions(), function), [*map(pickle.dumps, arguments)]
