@@ -204,3 +204,8 @@ def test_invariants_that_are_proved_alone_are_proved_together(
     flags = [word for name in invariants.split() for word in ("-p", name)]
     found = infer(capsys, str(MODELS.parent / "reviews" / model), *flags)
     assert statuses(found) == dict.fromkeys(invariants.split(), "proved")
+
+
+@pytest.mark.slow
+def test_a_hint_gets_more_than_the_first_passes(capsys: pytest.CaptureFixture[str]) -> None:
+    assert statuses(infer(capsys, "Parity", "-p", "Good", "--hint", "Even")) == {"Good": "proved"}
