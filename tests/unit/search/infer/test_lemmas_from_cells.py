@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import shutil
 from pathlib import Path
 
@@ -47,12 +46,8 @@ def test_the_written_proof_checks_and_fails_for_a_false_twin(
 
 
 def test_a_lemma_that_fits_by_chance_is_not_chosen(capsys: pytest.CaptureFixture[str]) -> None:
-    assert (
-        run(["infer", "Migration.tla", "--property", "OneHome", "--max-states", "2000", "--json", *FLAGS])
-        == 0
-    )
-    (check,) = (c for c in json.loads(capsys.readouterr().out)["checks"] if c["name"] == "OneHome")
-    assert 1 <= len(check["lemmas"]) <= 2
+    assert run(["infer", "Migration.tla", "--property", "OneHome", "--max-states", "2000", *FLAGS]) == 0
+    assert "with 2 lemmas" in capsys.readouterr().out
 
 
 def test_a_violation_that_needs_a_third_process_is_found() -> None:

@@ -31,11 +31,11 @@ Falls == [][left' <= left]_left
 """
 
 
-def answer_without_learner(folder: Path, checks: str) -> InferReport:
+def answer_without_learner(folder: Path, checks: str, stage: str = "own predicates") -> InferReport:
     """Interrupt the run when it begins to search for lemmas."""
 
     def on_status(line: str) -> None:
-        if "own predicates" in line:
+        if stage in line:
             raise KeyboardInterrupt
 
     (folder / "Timer.tla").write_text(TIMER, encoding="utf-8")
@@ -51,7 +51,7 @@ def test_a_corner_case_refutes_a_single_invariant(tmp_path: Path) -> None:
 
 
 def test_a_property_of_steps_does_not_wait_for_lemmas(tmp_path: Path) -> None:
-    report = answer_without_learner(tmp_path, "INVARIANT Off PROPERTY Falls")
+    report = answer_without_learner(tmp_path, "INVARIANT Off PROPERTY Falls", "choosing lemmas")
     assert report.interrupted and [*report.proofs] == ["Falls"]
     ((name, reason),) = report.unfinished
     assert name == "Off" and "Swap" in reason

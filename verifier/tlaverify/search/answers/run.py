@@ -531,9 +531,12 @@ class _Session:
                     self._record(check, attempt)
                     return
 
+        # In a large system, even the reduction to premises takes seconds.
+        early = Cost.LONG_SEARCH if is_large(self._subject.system) else Cost.WRITTEN
+
         def rank(seconds: float) -> float:
             if seconds < _FIRST_SECONDS and self._is_about_steps(check):
-                return Cost.FALLBACK
+                return early
             return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
 
         job = ScheduledJob(run, shares="lemmas", rank=rank, on_resume=follow_exploration)

@@ -18,7 +18,7 @@ from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing
-from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.states.problems import NotExplored
@@ -36,6 +36,8 @@ _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
 _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
+_MANY_VARIABLES: Final = 15
+"""With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
 """The name of this source."""
 
@@ -49,11 +51,16 @@ def should_decide_cells_first(run: InferenceRun) -> bool:
     with suppress(NotExplored):
         if STRATEGIES["quorum-sequences"].applies(run.problem) or has_own_lemmas(run):
             return False
-    return run.is_large or run.has_arithmetic
+    return _is_large_or_counts(run)
 
 
 def should_decide_cells_late(run: InferenceRun) -> bool:
-    return run.problem.model is not None and not run.is_large and not run.has_arithmetic
+    return run.problem.model is not None and not _is_large_or_counts(run)
+
+
+def _is_large_or_counts(run: InferenceRun) -> bool:
+    used = symbols_in(run.problem.system.next, run.problem.system.own)
+    return run.is_large or any(symbol.name in ("+", "-") for symbol in used)
 
 
 def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[None]:
@@ -98,7 +105,7 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
         return True
     types = _choose_types(run, search).formula
     return not search.is_allowed(types) or (
-        run.is_large and not search.holds_with(search.mine.written, types)
+        len(system.variables) > _MANY_VARIABLES and not search.holds_with(search.mine.written, types)
     )
 
 
