@@ -22,11 +22,6 @@ from tlaverify.search.proof_search.problem import Strategy, Subgoal
 from tlaverify.search.proof_search.prover import BudgetedProver
 from tlaverify.search.proof_search.strategies.cases import split_into_disjuncts
 from tlaverify.search.proof_search.strategies.instances import add_instances
-from tlaverify.search.proof_search.strategies.simulation import (
-    simulate,
-    simulate_by_name,
-    simulate_thoroughly,
-)
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -416,16 +411,8 @@ THEOREM Map == Next => [H!Next]_({r[1] : r \in rows})
 @pytest.mark.parametrize(
     ("action", "strategy", "expected"),
     [
-        ("Put", simulate, ["H!Add(x)", "QED"]),
-        ("Remove", simulate, ["H!Drop(x)", "QED"]),
-        ("Keep", simulate, []),
-        ("Keep", simulate_thoroughly, []),
-        ("Again", simulate, ["UNCHANGED {r[1] : r \\in rows}", "QED"]),
-        ("Maybe", simulate, ["[H!Add(x)]_({r[1] : r \\in rows})", "QED"]),
         ("Change", split_into_disjuncts, ["CASE Put(x)", "CASE Remove(x)", "QED"]),
         ("Remove", split_into_disjuncts, []),
-        ("Add", simulate_by_name, ["H!Add(x)", "QED"]),
-        ("Drop", simulate_by_name, []),
     ],
 )
 def test_a_step_is_one_of_another_specification(

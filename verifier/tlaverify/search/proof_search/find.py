@@ -66,11 +66,6 @@ from tlaverify.search.proof_search.strategies.parts import (
     split_properties,
 )
 from tlaverify.search.proof_search.strategies.ranking_function import prove_by_ranking_function
-from tlaverify.search.proof_search.strategies.simulation import (
-    simulate,
-    simulate_by_name,
-    simulate_thoroughly,
-)
 from tlaverify.search.proof_search.strategies.smallest import pick_smallest
 from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_lemma
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
@@ -90,14 +85,11 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     supply_types(prove_by_helpful_process),
     prove_by_premises,
     split_into_actions,
-    simulate_by_name,
     add_frames,
     split_into_disjuncts,
     split_primed_conjunction,
-    simulate,
     use_in_next_state,
     add_instances,
-    simulate_thoroughly,
     prove_finiteness,
     try_witnesses,
     try_constructions,
