@@ -200,15 +200,6 @@ class FactSelection:
         finally:
             self._assumed = [self._goal]
 
-    def learn_from(
-        self, target: Term, action: int, solve: Callable[[Sequence[Term]], Spliced | None]
-    ) -> bool:
-        """Like ``strengthen``, with the counterexample that ``solve`` finds for the invariant."""
-        splicer, found = self._mine.splicer, solve(self._invariant)
-        states = [] if found is None else splicer.select_satisfying(self._invariant, [found])
-        confirmed = splicer.find_counterexamples(target, states, action)
-        return bool(confirmed) and self._exclude(target, action, confirmed)
-
     def _strengthen(self, target: Term, action: int | None, repeat: bool = False) -> bool:
         splicer = self._mine.splicer
         tries = _QUICK_RETRIES if self._mine.is_quick else _RETRIES

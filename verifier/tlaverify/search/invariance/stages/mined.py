@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from typing import Final
 
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
@@ -23,7 +22,6 @@ from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.mining.solved import solve_counterexample
 from tlaverify.search.infer.mining.walks import walk_larger_instances, walk_to_numerals
 from tlaverify.search.invariance.candidates import propose_lemmas, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
@@ -265,14 +263,8 @@ class MinedLemmas:
         self._postponed = set()
         if selection.lemmas != before or selection.strengthen(target, action):
             return True
-        if proved:
-            selection.require(target, proved)
-            return True
-        if action is None:
-            return False
-        where = self._run.checker.prover.pool.open_context
-        solve = partial(solve_counterexample, self._problem, target=target, action=action, where=where)
-        return selection.learn_from(target, action, solve)
+        selection.require(target, proved)
+        return bool(proved)
 
 
 def _refute_with_larger_constants(run: InferenceRun) -> None:
