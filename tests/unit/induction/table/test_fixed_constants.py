@@ -288,3 +288,10 @@ Init == x = 1
 Next == x' = f[1]
 Inv == x \in {0, 1}"""
     assert ask(f"{write(text)} --fixed-constants")["exit"] == 11
+
+
+def test_a_huge_set_of_records_is_not_sampled(ask: Ask) -> None:
+    text = r"""Init == x = 0
+Next == x' = IF 200 \in {m.a + m.b + x : m \in [a : 0..100, b : 0..100]} THEN 1 ELSE 0
+Inv == x \in {0}"""
+    assert ask(f"{write(text)} --fixed-constants")["exit"] in (10, 11)

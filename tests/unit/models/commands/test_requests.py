@@ -106,6 +106,8 @@ SET = "process (P \\in 1..2)"
         ("", "macro m(v) {with (n = 0) x := v} {a: with (n = 2) m(n)}", 4, "`n`"),
         ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(n)}", 4, "would capture"),
         ("", "macro m(v) {await \\E n \\in {0} : v >= n} {a: with (n = 2) m(0 + n)}", 4, "would capture"),
+        ("", r"macro m(v) {await \E <<n, j>> \in {} : v = 0} {a: with (n = 2) m(n)}", 4, "would capture"),
+        ("", r"macro m(v) {await LET F(n) == v IN F(0) = 0} {a: with (n = 2) m(n)}", 4, "would capture"),
         ("", r"macro m(v) {await \E j, n \in {0} : v = 0} {a: with (n = 2) m(n)}", 4, "would capture"),
         ("", r"macro m(v) {await {n \in {0} : v = 0} # {}} {a: with (n = 2) m(n)}", 4, "would capture"),
         ("", r"macro m(v) {await {v : n \in {0}} = {0}} {a: with (n = 2) m(n)}", 4, "would capture"),

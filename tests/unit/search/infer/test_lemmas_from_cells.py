@@ -52,3 +52,23 @@ def test_a_lemma_that_fits_by_chance_is_not_chosen(capsys: pytest.CaptureFixture
 
 def test_a_violation_that_needs_a_third_process_is_found() -> None:
     assert run(["infer", "Notices.tla", *FLAGS]) == 10
+
+
+SAFE = r"""---- MODULE Safe ----
+EXTENDS Naturals, Sequences
+CONSTANT Dials
+VARIABLE code
+Init == code = <<>>
+Next == Len(code) < 2 * Dials /\ \E digit \in 0..9 : code' = Append(code, digit)
+Spec == Init /\ [][Next]_code
+Shut == code # <<7, 3, 9, 1, 8, 5>>
+====
+"""
+
+
+def test_the_symbolic_search_finds_one_path_in_a_million() -> None:
+    Path("Safe.tla").write_text(SAFE, encoding="utf-8")
+    Path("Safe.cfg").write_text(
+        "SPECIFICATION Spec CONSTANT Dials = 1 INVARIANT Shut CHECK_DEADLOCK FALSE", encoding="utf-8"
+    )
+    assert run(["infer", "Safe.tla", *FLAGS]) == 10

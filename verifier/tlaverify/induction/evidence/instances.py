@@ -62,7 +62,7 @@ def resize_instance(problem: Problem, sets: Iterator[int], numbers: Iterator[int
 
 def make_instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
     """The instance for walks with these constants."""
-    return Instance(problem.system, constants, reach=Reach(range(_REACH), 2), in_order=True)
+    return Instance(problem.system, constants, reach=Reach(range(_REACH), 2, samples=True), in_order=True)
 
 
 def is_flat(elements: frozenset[Value]) -> bool:

@@ -22,17 +22,20 @@ class Reach:
     numbers  the elements tried for Nat and Int; None: all of them, so that these sets stay infinite.
     longest  the length of the longest sequences tried for Seq(S); None for no limit.
     strings  the elements tried for STRING; None for all.
-    cut      whether an infinite set has been searched, so that something may be missing.
+    samples  whether only some elements of a huge finite set of records are tried.
+    cut      whether only a part of a set has been searched, so that something may be missing.
     """
 
-    __slots__ = ("cut", "longest", "numbers", "strings")
+    __slots__ = ("cut", "longest", "numbers", "samples", "strings")
 
     def __init__(
         self,
         numbers: Iterable[int] | None = None,
         longest: int | None = None,
         strings: Iterable[str] | None = None,
+        samples: bool = False,
     ) -> None:
+        self.samples = samples
         self.numbers = None if numbers is None else frozenset[Value](numbers)
         self.longest = longest
         self.strings = None if strings is None else frozenset[Value](strings)
@@ -40,8 +43,8 @@ class Reach:
 
 
 def within(s: Value, reach: Reach) -> Value:
-    """The elements that a search tries: all of a finite set, some of an infinite one."""
-    if isinstance(s, RecordSet) and is_sampled(s, reach):
+    """The elements that a search tries: some of an infinite set, and by default all of a finite one."""
+    if reach.samples and isinstance(s, RecordSet) and (s.size() or 0) > _MAX_RECORDS:
         reach.cut = True
         return _sample_records(s)
     if not isinstance(s, LazySet) or s.size() is not None:
@@ -62,11 +65,6 @@ def within(s: Value, reach: Reach) -> Value:
         return s.map(lambda part: within(part, reach))
     reach.cut = reach.cut or part is not None
     return s if part is None else part
-
-
-def is_sampled(s: Value, reach: Reach) -> bool:
-    """Whether the set has so many records that a search which cuts Nat tries only some of them."""
-    return reach.numbers is not None and isinstance(s, RecordSet) and (s.size() or 0) > _MAX_RECORDS
 
 
 @lru_cache(16)

@@ -532,7 +532,7 @@ class _Session:
                     return
 
         # In a large system, even the reduction to premises takes seconds.
-        early = Cost.LONG_SEARCH if is_large(self._subject.system) else Cost.WRITTEN
+        early = Cost.SEARCH if is_large(self._subject.system) else Cost.WRITTEN
 
         def rank(seconds: float) -> float:
             if seconds < _FIRST_SECONDS and self._is_about_steps(check):

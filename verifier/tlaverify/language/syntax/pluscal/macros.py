@@ -6,6 +6,7 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import Final
 
 from tlaverify.kernel.words import plural
@@ -15,7 +16,7 @@ from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 from tlaverify.language.syntax.pluscal.tokens import Token
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Macro, Statement, statements_in
 
-_BINDERS: Final = ("\\A", "\\E", "\\forall", "\\exists", "CHOOSE", "LET")
+_BINDERS: Final = ("\\A", "\\E", "\\forall", "\\exists", "CHOOSE", "LAMBDA", "LET")
 _HIDDEN: Final = "§"
 """Marks a name in a called macro, so that the caller's parameter of that name does not capture it."""
 
@@ -127,7 +128,12 @@ def _is_free(name: str, argument: Expression) -> bool:
     words = ["", *argument.words, ""]
     bound = {place for own, scope in _list_declarations(words) if own == name for place in scope}
     uses = (place for place, word in enumerate(words) if word == name and place not in bound)
-    return any(words[place - 1] != "." and words[place + 1] != "|->" for place in uses)
+    return not all(_is_field(words, place) for place in uses)
+
+
+def _is_field(words: list[str], place: int) -> bool:
+    before, after = words[place - 1], words[place + 1]
+    return before == "." or (before in ("[", ",") and after in ("|->", ":"))
 
 
 def _list_declarations(words: list[str]) -> Iterator[tuple[str, Sequence[int]]]:
@@ -137,25 +143,32 @@ def _list_declarations(words: list[str]) -> Iterator[tuple[str, Sequence[int]]]:
             continue
         outer, end = _list_unbracketed(words, start + 1)
         mark = {"[": "|->", "LET": "IN"}.get(word, ":")
-        middle = next((place for place in outer if words[place] == mark), None)
-        if middle is None:
+        if not (marks := [place for place in outer if words[place] == mark]):
             continue
-        head, body = range(start + 1, middle), range(middle + 1, end)
-        if word == "{" and words[start + 2] != "\\in":  # {e : x \in S}
-            head, body = body, head
-        for place in (place for place in outer if place in head):
-            after = words[place + 1 : place + 2]
-            is_listed = place == head[0] or words[place - 1] == ","
-            if after == ["=="] or (is_listed and after in (["\\in"], [","], [":"])):
-                yield words[place], [place, *body]
+        head, body = range(start + 1, marks[0]), range(marks[0] + 1, end)
+        if word == "{" and words[outer[0] + 1 : outer[0] + 2] != ["\\in"]:  # {e : x \in S}
+            head, body = range(marks[-1] + 1, end), range(start + 1, marks[-1])
+        for previous, place in pairwise([start, *outer]):
+            if place not in head:
+                continue
+            is_listed = previous + 1 == head[0] or words[previous] == ","
+            follows = words[place + 1 : place + 2]
+            if follows == ["=="]:  # the parameters of a definition end before IN
+                body = range(place, head.stop if words[place] == ")" else end)
+            if follows == ["=="] or (word != "LET" and is_listed and follows in (["\\in"], [","], [":"])):
+                # One name, or all those in <<x, y>> or in F(x, y).
+                for own in range(previous + 1, place + 1):
+                    if words[own].isidentifier():
+                        yield words[own], [own, *body]
 
 
 def _list_unbracketed(words: Sequence[str], start: int) -> tuple[list[int], int]:
-    """The places from ``start`` on that are in no further bracket, and the end of the enclosing bracket."""
+    """The places from ``start`` on after which no further bracket is open, and the end of the expression."""
     depth, places = 0, list[int]()
     for place in range(start, len(words)):
-        depth += (words[place] in ("(", "[", "{", "<<")) - (words[place] in (")", "]", "}", ">>"))
-        if depth < 0:
+        word = words[place]
+        depth += (word in ("(", "[", "{", "<<", "IF")) - (word in (")", "]", "}", ">>", "ELSE"))
+        if depth < 0 or (depth == 0 and word == "THEN"):
             return places, place
         if depth == 0:
             places.append(place)

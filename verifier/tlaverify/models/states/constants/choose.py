@@ -76,7 +76,9 @@ def small_instances(
 
 def _with(system: TransitionSystem, constants: Constants, size: int) -> Instance:
     names = system.names if isinstance(system, SystemWithExamples) else ()
-    return Instance(system, constants, reach=Reach(range(size) or None, size), names=names, in_order=True)
+    return Instance(
+        system, constants, reach=Reach(range(size) or None, size, samples=True), names=names, in_order=True
+    )
 
 
 def _instances(chooser: _Chooser) -> tuple[Instance, ...]:

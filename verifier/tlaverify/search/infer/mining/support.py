@@ -10,14 +10,12 @@ Source: Dinesh, Zhu and Fletcher, "H-Houdini: scalable invariant learning" (ASPL
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
 from itertools import islice
 from typing import Final
 
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term
@@ -129,17 +127,12 @@ class SupportSearch:
             n for n in actions if mine.splicer.find_counterexamples(target, [state], n, undefined=True)
         ]
         causes = mine.splicer.find_causes(target, breaking[:1] or actions)
-        conjectures = sorted(self._conjectures, key=lambda formula: len(read[formula] - own))
+        conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
         yield [formula for formula in conjectures if read[formula] <= causes]
         yield conjectures
         if self._with_clauses:
             useless = self.banned | self._hopeless[True]
             yield mine.clauses.find_excluding([(state.walks, state.state)], causes, useless, is_exact=True)
-
-    @cached_property
-    def _conjectures(self) -> list[Term]:
-        """A sum of several cardinalities takes the prover seconds for each action."""
-        return [f for f in self.mine.conjectures.variables if len([*list_counted_sets(f, {})]) <= 1]
 
     def _select_false(self, candidates: Sequence[Term], state: Spliced) -> list[Term]:
         charge(Operation.EVALUATION, len(candidates))

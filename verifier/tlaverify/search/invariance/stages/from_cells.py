@@ -59,8 +59,11 @@ def should_decide_cells_late(run: InferenceRun) -> bool:
 
 
 def _is_large_or_counts(run: InferenceRun) -> bool:
-    used = symbols_in(run.problem.system.next, run.problem.system.own)
-    return run.is_large or any(symbol.name in ("+", "-") for symbol in used)
+    goals, system = conjunction([run.problem.goal, *run.problem.related]), run.problem.system
+    # The learner states the number of processes at some labels in a form that is much easier to prove.
+    has_plain_count = any(list_counted_sets(goals, system.definitions)) and not find_uses(goals, system)
+    adds = any(symbol.name in ("+", "-") for symbol in symbols_in(system.next, system.own))
+    return run.is_large or (adds and not has_plain_count)
 
 
 def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[None]:
@@ -124,7 +127,7 @@ def _propose_with_few_types(run: InferenceRun, search: SupportSearch, with_lemma
         yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
     if seems_inductive and not run.has_costly_goal:
         domains = yield from prove_domains(run, mine, [goal, *run.supporting])
-        counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in map(ref, own))
+        counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in [*map(ref, own)])
         lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted), *run.supporting]
         yield Proposal(replace(problem, typing=domains.typing), [*dict.fromkeys(lemmas)], Depth.GLANCE)
 

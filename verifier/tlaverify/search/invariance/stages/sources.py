@@ -112,7 +112,6 @@ _begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 
 STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("no-lemmas", propose_no_lemmas, for_steps=True),
-    Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
     LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False), when=should_decide_cells_first),
@@ -129,6 +128,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("mining", propose_mined, when=should_mine_first),
     # The usual way.
     LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
+    Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True), for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
     LemmaSource(LEARNER, propose_until_late),
