@@ -116,7 +116,7 @@ def split(
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left, how.by_conjunct):
-            given = without_unread_variables(s2.hypotheses, g) if how.sliced and recursive else s2.hypotheses
+            given = s2.hypotheses
             for unfolding in recursive:
                 if facts := unfolded(unfolding, given, g):
                     s2.assume(unfolding.under(facts))

@@ -26,6 +26,7 @@ from tlaverify.induction.engine.turns import (
     pause,
 )
 from tlaverify.induction.graph.facts.helpers import is_large
+from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject, read_subject
@@ -531,8 +532,11 @@ class _Session:
                     self._record(check, attempt)
                     return
 
-        # In a large system, even the reduction to premises takes seconds.
-        early = Cost.SEARCH if is_large(self._subject.system) else Cost.WRITTEN
+        # With choices in its actions, even the reduction to premises takes seconds.
+        system = self._subject.system
+        early = Cost.WRITTEN
+        if self._is_about_steps(check) and is_large(system):
+            early = Cost.LONG_SEARCH if find_choices((system.next,), system) else Cost.SEARCH
 
         def rank(seconds: float) -> float:
             if seconds < _FIRST_SECONDS and self._is_about_steps(check):

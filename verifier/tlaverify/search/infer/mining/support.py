@@ -10,12 +10,14 @@ Source: Dinesh, Zhu and Fletcher, "H-Houdini: scalable invariant learning" (ASPL
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import islice
 from typing import Final
 
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.meter import Operation, charge
 from tlaverify.kernel.term import Symbol, Term
@@ -92,7 +94,7 @@ class SupportSearch:
         while self._collect_premises(target, known):
             states, satisfying = self._counterexamples.get(target, []), self.mine.splicer.select_satisfying
             new = [p for p in self._premises if self.is_allowed(p) and p not in known]
-            new.sort(key=lambda p: (p not in self.mine.written, len(satisfying([p], states))))
+            new.sort(key=lambda p: (p not in self.mine.written, _counts(p), len(satisfying([p], states))))
             chosen = self._minimise([*known, *new], target)
             if not (false := [p for p in chosen if p not in known and not self.mine.is_true(p)]):
                 return chosen
@@ -128,7 +130,9 @@ class SupportSearch:
         ]
         causes = mine.splicer.find_causes(target, breaking[:1] or actions)
         conjectures = sorted(read, key=lambda formula: len(read[formula] - own))
-        yield [formula for formula in conjectures if read[formula] <= causes]
+        near = [formula for formula in conjectures if read[formula] <= causes]
+        yield [formula for formula in near if not _counts(formula)]
+        yield near
         yield conjectures
         if self._with_clauses:
             useless = self.banned | self._hopeless[True]
@@ -199,6 +203,12 @@ class SupportSearch:
                 support.update({user: self._minimise(others, user) for user in users})
                 support = {row: support[row] for row in _reach(goals, support) if row in support}
         return support
+
+
+@lru_cache(4096)
+def _counts(formula: Term) -> bool:
+    """A cardinality says much in a small instance, but the prover seldom gets as much from it."""
+    return any(list_counted_sets(formula, {}))
 
 
 def _reach(goals: Iterable[Term], support: Support) -> list[Term]:

@@ -10,6 +10,7 @@ from typing import Final
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, CellKey
+from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import NotSearched, Problem, widen_types
 from tlaverify.induction.problem.types import Typing, extract_typing
@@ -121,7 +122,8 @@ def _derive_from_related(run: InferenceRun) -> Proposals[Feedback | None]:
     read = {}
     for name, row in run.shared.proved.rows.items():
         common = own.intersection(variables_in(row.formula, definitions))
-        if common and not run.shared.proved.whole.graph.is_consequence(name):
+        is_costly = run.is_large and find_choices((row.formula,), run.problem.system)
+        if common and not is_costly and not run.shared.proved.whole.graph.is_consequence(name):
             read[name] = common
     if len(read) == run.implied_by or own != set().union(*read.values()):
         return None
