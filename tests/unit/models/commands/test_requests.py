@@ -131,3 +131,22 @@ def test_pluscal(folder, options: str, algorithm: str, code: int, words: str) ->
     folder.module("M", text + "Small == x \\in 0..1", "SPECIFICATION Spec INVARIANT Small")
     assert folder.verify("check M.cfg") == code, folder.output
     assert words in folder.output
+
+
+@pytest.mark.parametrize(
+    ("body", "code"),
+    [
+        ("∃ n ∈ {0} : v = 0", 4),
+        (r"{v : n \in CHOOSE s \in {{0}} : TRUE} = {0}", 4),
+        ("LET n ++ j == v IN 0 ++ 0 = 0", 4),
+        (r"LET f[n \in {0}] == v IN f[0] = 0", 4),
+        ("LET n == 0 IN v = 0", 4),
+        (r"\E n \in {0} : v op 1", 4),
+        (r"LET f[j \in 1..n] == j IN f[1] op v", 0),
+        ("LET F(n) == n  k == v IN F(k) = 2", 0),
+        (r"\A n \in {v} : n = 2", 0),
+    ],
+)
+def test_a_macro_is_refused_only_if_it_captures_a_name(folder, body: str, code: int) -> None:
+    algorithm = "macro m(v, op) {x := IF " + body + " THEN 1 ELSE 2} {a: with (n = 2) m(n, <)}"
+    test_pluscal(folder, "", algorithm, code, "would capture" if code else "")
