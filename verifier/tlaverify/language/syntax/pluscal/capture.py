@@ -26,8 +26,13 @@ _Use = tuple[str, frozenset[str]]
 """An occurrence of a name, and the names that are bound there."""
 
 
-def find_captured(statement: Statement, given: Mapping[str, Expression]) -> set[str]:
-    """The free names of the arguments in ``given`` that the statement's own expressions would bind."""
+def find_captured(
+    statement: Statement, given: Mapping[str, Expression], outer: Sequence[str] = ()
+) -> set[str]:
+    """The free names of the arguments in ``given`` that the statement would bind.
+
+    ``outer`` has the variables of the macro's ``with`` statements around it.
+    """
     # An argument may be an infix operator, without which the body is no expression.
     symbols = {name: a for name, a in given.items() if a.single and not re.match(r"\w", a.single.text)}
     captured: set[str] = set()
@@ -35,10 +40,17 @@ def find_captured(statement: Statement, given: Mapping[str, Expression]) -> set[
         body = value.copy()
         body.replace(symbols)
         is_subscript = statement.kind == "assignment" and index % 2 == 0
-        for name, bound in _list_uses("f" if is_subscript else "", body):
-            if name in given and bound:
+        for name, inner in _list_uses("f" if is_subscript else "", body):
+            bound = inner.union(outer)
+            if name in given and bound and name not in bound:
                 free = {used for used, own in _list_uses(given[name]) if used not in own}
-                captured |= free & (bound - given.keys())
+                # A bound name that is a parameter gets the name of its argument.
+                captured |= free & {"".join(given[b].words) if b in given else b for b in bound}
+    if statement.kind == "with":
+        outer = (*outer, statement.names[0])
+    for block in statement.blocks:
+        for nested in block:
+            captured |= find_captured(nested, given, outer)
     return captured
 
 

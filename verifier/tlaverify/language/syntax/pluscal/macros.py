@@ -109,7 +109,7 @@ def _called(call: Statement, macros: Mapping[str, Macro], shown: Mapping[str, Ex
 
 def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expression]) -> None:
     """Raise NotPlusCal if a quantifier of the macro would bind a name in an argument."""
-    for statement in statements_in(macro.body):
+    for statement in macro.body:
         if captured := find_captured(statement, given):
             name = min(captured)
             message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
