@@ -113,7 +113,7 @@ def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expressio
         if captured := find_captured(statement, given):
             name = min(captured)
             message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
-            raise NotPlusCal(message, call.origin, "rename one of them")
+            raise NotPlusCal(message, call.origin, "rename one of them, or write the macro's body here")
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:
