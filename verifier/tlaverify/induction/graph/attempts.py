@@ -35,6 +35,8 @@ MOST_PASSES: Final = Effort("", 0.3)
 class Depth(IntEnum):
     """How far a cell climbs.  The likelier it is true, the more a failure may cost."""
 
+    PLAIN = auto()
+    """Only the very first pass, without the costly one for cardinalities."""
     GLANCE = auto()
     """The first passes with the suggested citations.  No row is split."""
     BRIEF = auto()
@@ -82,9 +84,9 @@ class OpenCell:
         return replace(self.plan, premises=deduplicate((*self.plan.premises, *self.builder.graph.conjuncts)))
 
 
-def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
+def choose_first_effort(builder: CellBuilder, key: CellKey, depth: Depth) -> Effort:
     """The pass for cardinalities takes five times as long as the plain one, so most cells begin without."""
-    if builder.sizes.concern(key.conjunct):
+    if builder.sizes.concern(key.conjunct) and depth > Depth.PLAIN:
         return FIRST_PASSES
     return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
 

@@ -261,7 +261,9 @@ class _Rounds:
         yield plan
         if plan.draft or (failures[key].is_cut_short and self._should_split(key)):
             return
-        plan = replace(plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key))
+        plan = replace(
+            plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key, self._depth)
+        )
         optional = frozenset(builder.scope.optional)
         if not builder.sizes.occur_in(builder.list_terms(key, plan)):
             optional = frozenset(f for f in optional if not mentions_sizes(f, self._graph.system))
@@ -277,7 +279,7 @@ class _Rounds:
         if plan.effort is not None:
             return plan
         assumptions = plan.assumptions | self._list_free_assumptions(key)
-        effort = choose_first_effort(self._builder, key)
+        effort = choose_first_effort(self._builder, key, self._depth)
         # Few actions need the types of the next state, which are a large part of the query.
         primed = plan.primed if plan.implied or self._builder.is_step_goal(key) else ()
         return replace(plan, primed=primed, assumptions=assumptions, effort=effort)

@@ -41,6 +41,8 @@ _FEW_PREMISES: Final = 5
 """A cell that needs more conjuncts is slow to decide, and seldom has a proof without a lemma."""
 _MAX_GROUND_FAILURES: Final = 12
 """Each takes a few seconds.  After so many in a row, the other cells probably need another kind of proof."""
+_FIRST_WASTE: Final = 0.5
+"""The nominal seconds for a series of failures on the first rungs."""
 _WASTE_PER_ROW: Final = 2.0
 _MAX_WASTE: Final = 8.0
 """The nominal seconds for failures in one of the ladder's costly rows, and in all of them."""
@@ -149,7 +151,21 @@ class PremiseSearch:
 
     def prove_open(self, depth: Depth) -> None:
         for batch in self._ration():
-            self._prove(depth, batch)
+            if self.is_large and self._wasted is None:
+                self._prove_while_it_pays(depth, batch)
+            else:
+                self._prove(depth, batch)
+
+    def _prove_while_it_pays(self, depth: Depth, keys: Sequence[CellKey]) -> None:
+        """A failure on the first rungs can cost more than a ground proof.  A later sweep tries the rest."""
+        self._prove(Depth.PLAIN, keys)
+        patience = self.prover.trials.prover.options.budget * _FIRST_WASTE
+        last_proof = get_seconds_spent()
+        for key in keys:
+            if key not in self._graph.proved and get_seconds_spent() - last_proof < patience:
+                self._prove(depth, [key])
+                if key in self._graph.proved:
+                    last_proof = get_seconds_spent()
 
     def _ration(self) -> Iterator[list[CellKey]]:
         """Yield the open cells in batches, those with few premises first, until failures have cost too much.
@@ -343,7 +359,7 @@ class PremiseSearch:
         if self.fixed.refuted:
             return
         assumptions = self._list_harmless_assumptions()
-        self._prove_columns([1], assumptions, Depth.BRIEF)
+        self._prove_columns([1], assumptions, Depth.PLAIN if self._has_cores else Depth.BRIEF)
         if CellKey(WHOLE, 1) in self._graph.proved or not self._has_cores:  # else the others would fail, too
             self._prove_columns(self._columns, assumptions, Depth.BRIEF)
 

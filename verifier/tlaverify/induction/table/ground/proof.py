@@ -105,10 +105,8 @@ class GroundProof:
             if case not in self._proved_cases and not self._prove_case(case, tactics):
                 return False
         self._is_finished = True
-        if len(cases) == 1:
-            self.lemma.write(self.lemma.steps.pop().proof)
-        else:
-            self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
+        # Even a single case stays a step.  As the QED, it would be a new obligation, and be proved again.
+        self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
         return True
 
     def _prove_case(self, case: GoalCase, tactics: Sequence[Tactic]) -> bool:
