@@ -35,6 +35,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Boolean, Model, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sizes import list_bounded
@@ -81,13 +82,24 @@ class AssumptionFilter:
 
     def _keep_or_widen(self, formula: Term) -> Term | None:
         reason = "" if self._is_exempt(formula) else self._find_objection(formula)
-        if not reason or self._follows(formula, self._accepted):
+        if not reason or (not self._is_independent(formula) and self._follows(formula, self._accepted)):
             return formula
         self.withheld[formula] = reason
         for wider in dict.fromkeys(self._widen(formula, to_string) for to_string in (False, True)):
             if wider != formula and holds_in_model(self._system, wider) and not self._find_objection(wider):
                 return wider
         return None
+
+    def _is_independent(self, formula: Term) -> bool:
+        r"""Whether ``a \in S`` can be reversed without breaking an assumption.  This saves a query."""
+        if not is_builtin_of(formula, ("\\in", "\\notin")):
+            return False
+        (element, whole), system = formula.args, self._system
+        if element not in self._values or whole not in self._sets or not isinstance(whole, Apply):
+            return False
+        constants = {**system.examples, **system.atoms, whole.op: self._sets[whole] ^ {self._values[element]}}
+        meaning = Interpretation(constants, definitions=system.definitions)
+        return all(truth(as_parsed(f), meaning) is True for f in (*system.assumed, *self._accepted))
 
     def _is_exempt(self, formula: Term) -> bool:
         """Whether it is a basic type, finiteness, a switch, or an ASSUME of an instantiated module."""
