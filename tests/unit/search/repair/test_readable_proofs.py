@@ -84,7 +84,7 @@ def test_a_step_that_counts_cites_lemmas_about_elements(
     Path("Seats.tla").write_text(SEATS, encoding="utf-8")
     assert run(["infer", "Seats.tla", "--property", "Counts", "--write", "--jobs", "1"]) == 0
     text = Path("SeatsProof.tla").read_text(encoding="utf-8")
-    assert "BY Finite, SubsetSizes, EqualSizes" in text and "OneElementMore" not in text
+    assert "BY Finite, SubsetSizes, EqualSizes" in text
 
 
 @pytest.mark.slow

@@ -6,13 +6,12 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from functools import cached_property
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import is_large
-from tlaverify.induction.graph.facts.library_facts import list_triggered_facts
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.problem.choices import find_choices
@@ -49,6 +48,11 @@ class Depth(IntEnum):
     """The whole budget, and a search for a counterexample."""
 
 
+GROUND_DEPTH: Final = Depth.PATIENT
+GroundWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
+"""Proves a lemma for the cell from the plan's premises, and returns a plan that cites it."""
+
+
 @dataclass(frozen=True)
 class OpenCell:
     """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources."""
@@ -57,6 +61,7 @@ class OpenCell:
     key: CellKey
     plan: CellPlan
     is_cut_short: bool
+    ground: GroundWriter | None
 
     @cached_property
     def quorum_facts(self) -> int:
@@ -123,14 +128,19 @@ def bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, effort=_HORIZONS)
 
 
-def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
-    if cell.quorum_facts or not cell.needs_instances:
-        return
-    system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
-    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
+def cite_uniqueness(cell: OpenCell) -> Iterator[CellPlan]:
+    formula = cell.builder.graph.rows[cell.key.conjunct].formula
+    if not cell.quorum_facts and eliminate_counting(formula, cell.builder.problem.system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
-    for facts in (*list_triggered_facts(terms, system), ()):
-        yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
+
+
+def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
+    builder = cell.builder
+    if cell.ground is None or cell.quorum_facts or builder.is_step_goal(cell.key):
+        return
+    counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
+    if counts and (plan := cell.ground(builder, cell.key, cell.plan)):
+        yield replace(plan, effort=FIRST_PASSES)
 
 
 def wait_longer(cell: OpenCell) -> Iterator[CellPlan]:

@@ -113,6 +113,7 @@ class CellBuilder:
 
     def build_cell(self, key: CellKey, plan: CellPlan) -> CellProof:
         if (key, plan) not in self._cells:
+            self.scope.adopt(plan.units)
             proof = self._cite(key, plan)  # this also adds the theorems that a draft may cite
             self._cells[key, plan] = replace(self.state_cell(key, plan), proof=plan.draft or proof)
         return self._cells[key, plan]

@@ -6,10 +6,11 @@ Until the text is numbered, the label of a cell's step is the name of its conjun
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Set
-from dataclasses import dataclass, replace
-from typing import Final, NamedTuple
+from dataclasses import dataclass, field, replace
+from typing import Final, NamedTuple, TypeAlias
 
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof, leaves, replaced
+from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import renamed_proof
 from tlaverify.induction.engine.effort import Effort
 from tlaverify.kernel.term import Term
@@ -20,6 +21,9 @@ NEXT: Final = -1
 """Columns: Init is 0, the actions follow from 1, and stuttering is last.  NEXT is all actions at once."""
 WHOLE: Final = ""
 """In the key of a cell, stands for all premises of its plan.  It names them, so a new row keeps it."""
+
+AuxiliaryUnits: TypeAlias = tuple[tuple[ModuleUnit, tuple[str, ...]], ...]
+"""Definitions and lemmas in the order of their module, each with the libraries that it needs."""
 
 
 class CellKey(NamedTuple):
@@ -38,6 +42,7 @@ class CellPlan:
     expanded     whether it expands the large helpers, instead of citing their equations.
     quorums      whether it cites the theorems about quorums, instead of expanding their definitions.
     draft        a proof that replaces the citations.
+    units        all that the draft rests on, if that is known.  Another graph can then use the plan, too.
     effort       None if the plan is only a suggestion, which the prover completes.
     """
 
@@ -50,6 +55,12 @@ class CellPlan:
     quorums: bool = False
     draft: Draft | None = None
     effort: Effort | None = None
+    units: AuxiliaryUnits = field(default=(), compare=False)
+
+    @property
+    def is_portable(self) -> bool:
+        """False if it may cite what only the module of its own graph has."""
+        return self.draft is None or bool(self.units)
 
 
 @dataclass(frozen=True, slots=True)

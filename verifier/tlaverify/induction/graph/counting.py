@@ -1,6 +1,6 @@
 r"""Cite lemmas about cardinalities that tlapm can instantiate.
 
-Before: ``BY ReadersFinite, FS_EmptySet, PartIsFinite, OneElementMore``
+Before: ``BY ReadersFinite``
 After:  ``BY ReadersFinite, EqualSizes, SubsetSizes``
 
 Our encodings compare the sets that a step counts. tlapm does not, and it applies a theorem about
@@ -17,7 +17,6 @@ from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.template import template_units
 from tlaverify.induction.engine.effort import ALL_PASSES, FIRST_PASSES
-from tlaverify.induction.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.induction.graph.outline import Outline
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import replace_leaves, write_proof
@@ -75,7 +74,9 @@ def _add_lemmas(graph: WrittenGraph, outline: Outline) -> list[str]:
     for unit in template_units(template, names | variables):
         outline.above[unit.name] = replace(unit, comment=Comment.COUNTING)
     # Our encodings know the basic facts, so no step may have cited this module yet.
-    outline.libraries.update(dict.fromkeys((*names.values(), "FS_EmptySet"), ("FiniteSetTheorems",)))
+    outline.libraries.update(
+        dict.fromkeys((*names.values(), "FS_EmptySet", "FS_Interval"), ("FiniteSetTheorems",))
+    )
     return list(names.values())
 
 
@@ -84,13 +85,13 @@ def _cite_lemmas(obligation: Obligation, leaf: ByProof, equal: str, subsets: str
     visible = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
     if not counts_state(obligation.goal, visible):
         return None
-    kept = [fact for fact in leaf.facts if fact not in COUNTING_FACTS]
+    kept = list(leaf.facts)
     stated = (h.statement for h in obligation.hypotheses if h.name in kept)
     whole = conjunction([obligation.goal, *(s for s in stated if isinstance(s, Term))])
     operators = {symbol.name for symbol in symbols_in(whole, visible)}
     if "IsFiniteSet" in operators:
         kept.append(subsets)
-    elif ".." in operators and "FS_Interval" in leaf.facts:
+    elif ".." in operators:
         kept += ("FS_Interval", subsets)
     elif not mentions_next(obligation.goal, visible):
         kept.append("FS_EmptySet")

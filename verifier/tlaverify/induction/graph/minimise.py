@@ -17,7 +17,6 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.engine.minimiser import ShrinkingLeaf, minimise
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellProof
-from tlaverify.induction.graph.facts.finite_sets import COUNTING_FACTS
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.graph import ConjunctGraph, Role, Row
 from tlaverify.induction.graph.outline import Outline
@@ -190,7 +189,7 @@ class _Step(ShrinkingLeaf[str]):
         """Remove these citations, and the definitions that only they have led to."""
         self.obligation, gone = self.without(names), set(names)
         self.idle.update(_add_primed(names))
-        stated = [h.statement for h in self.obligation.hypotheses if h.name not in COUNTING_FACTS]
+        stated = [h.statement for h in self.obligation.hypotheses]
         if len(terms := [s for s in stated if isinstance(s, Term)]) == len(stated):
             reached = self._reach_symbols(self.obligation.goal, *terms)
             gone.update(name for name, symbol in self._symbols.items() if symbol not in reached)

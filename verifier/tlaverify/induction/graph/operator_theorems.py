@@ -11,13 +11,15 @@ from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.engine.turns import get_seconds_spent, suspend_checkpoints
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.graph.cells import deduplicate
-from tlaverify.induction.graph.facts.operators import Use, find_uses, guess_facts
+from tlaverify.induction.graph.facts.operators import find_uses, guess_facts
 from tlaverify.induction.graph.facts.writer import OperatorFacts
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
+from tlaverify.induction.problem.choices import ChoiceOperator
+from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Bind, Term
 from tlaverify.models.traces.walks import Walks
 
 _WALK_SHARE: Final = 0.1
@@ -38,10 +40,12 @@ class OperatorTheorems:
         self._walks: list[Walks] | None = None
 
     def find(self, problem: Problem, formulas: Iterable[Term]) -> dict[Site, OperatorFacts | None]:
-        """For each use of a fold, a choice or a count in the formulas, its facts if any are proved."""
+        """For each use of a fold or a choice in the formulas, its facts if any are proved."""
         found = {}
         for formula in formulas:
             for site, use in find_uses(formula, problem.system).items():
+                if isinstance(use, Bind):
+                    continue
                 key = canonical(site.close(site.term))
                 if key not in self._facts and self._wasted < _MAX_WASTE:
                     with suspend_checkpoints():  # or another search may take the same names
@@ -49,7 +53,9 @@ class OperatorTheorems:
                 found[site] = self._facts.get(key)
         return found
 
-    def _prove_best_guess(self, problem: Problem, site: Site, use: Use) -> OperatorFacts | None:
+    def _prove_best_guess(
+        self, problem: Problem, site: Site, use: FoldCall | ChoiceOperator
+    ) -> OperatorFacts | None:
         taken = {unit.identifier for facts in self._facts.values() if facts for unit in facts.units}
         taken.update(problem.system.module.scope.names)
         guesses = guess_facts(problem, site, use, partial(self._is_true, problem), taken)

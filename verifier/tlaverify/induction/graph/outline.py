@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import OBVIOUS, ByProof
 from tlaverify.check.proofs.module import ModuleUnit
-from tlaverify.induction.graph.cells import CellProof
+from tlaverify.induction.graph.cells import AuxiliaryUnits, CellProof
 from tlaverify.induction.graph.graph import print_formula
 from tlaverify.induction.graph.nesting import nest_quantifiers
 from tlaverify.induction.problem.fresh_names import pick_unused_name
@@ -109,6 +110,12 @@ class Outline:
         name = pick_unused_name(preferred, self.taken)
         self.taken.add(name)
         return name
+
+    def list_with_libraries(self, names: Container[str]) -> AuxiliaryUnits:
+        """Those of the named units that stand above the inductions."""
+        return tuple(
+            (unit, self.libraries.get(name, ())) for name, unit in self.above.items() if name in names
+        )
 
     def is_auxiliary(self, name: str) -> bool:
         return name in self.assumptions or name in self.above

@@ -20,8 +20,10 @@ from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
+    GROUND_DEPTH,
     MOST_PASSES,
     Depth,
+    GroundWriter,
     OpenCell,
     Rung,
     choose_first_effort,
@@ -60,11 +62,13 @@ class CellProver:
     successes  the plans that have proved each cell.  One serves every graph that has its premises.
     failures   the attempts that need not be repeated.
     blame      how often each cell has ended a proof.  The same few actions fail for most conjuncts.
+    ground     writes ground proofs on their rung.  A table has sweeps for them instead.
     has_slow_rows  whether a whole row has been slow to fail.
     """
 
     trials: CellTrials
     rungs: Sequence[Rung]
+    ground: GroundWriter | None = None
     successes: dict[CellKey, list[CellPlan]] = field(default_factory=dict)
     failures: dict[tuple[CellProof, Effort | None], CellFailure] = field(default_factory=dict)
     blame: Counter[CellKey] = field(default_factory=Counter)
@@ -185,7 +189,7 @@ class _Rounds:
                 key = queue.pop(0)
                 if plan := self._choose_plan(key):
                     batch[key] = plan
-                elif self._should_split(key):
+                elif self._should_split(key) or self._needs_ground_cases(key):
                     queue[:0] = self._split(key)
                 elif self._exhaustive:
                     failed.append(key)
@@ -232,6 +236,13 @@ class _Rounds:
         is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
         return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
+    def _needs_ground_cases(self, key: CellKey) -> bool:
+        """A ground proof is about one action."""
+        builder = self._builder
+        if self._prover.ground is None or self._depth < GROUND_DEPTH or not builder.can_split(key):
+            return False
+        return builder.sizes.are_counted_in(builder.list_terms(key, self._graph.plans[key]))
+
     def _list_cases(self, row: CellKey) -> list[CellKey]:
         return [row._replace(column=column) for column in range(1, self._graph.stuttering_column)]
 
@@ -270,7 +281,7 @@ class _Rounds:
         plan = replace(plan, assumptions=plan.assumptions | optional)
         yield plan
         if not self._should_split(key):
-            cell = OpenCell(builder, key, plan, failures[key].is_cut_short)
+            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, self._prover.ground)
             yield from climb_ladder(self._prover.rungs, cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:
@@ -371,7 +382,7 @@ class _Rounds:
         plan, prover = self._graph.plans[key], self._prover
         added = plan.assumptions - suggested.assumptions - self._list_free_assumptions(key)
         first, *others = self._obligations[key, self._builder.build_cell(key, plan)]
-        if added and not others:
+        if added and not others and not plan.units:
             assert plan.effort is not None
             effort = MOST_PASSES if plan.effort == ALL_PASSES else plan.effort
             in_order = [formula for formula in self._builder.scope.optional if formula in added]
@@ -384,5 +395,5 @@ class _Rounds:
         self._note_assumptions(key)
         if self._builder.is_step_goal(key):  # a refinement has many premises, and only one verdict
             note_progress()
-        if plan.draft is None:  # a draft may cite what only this graph's module has
+        if plan.is_portable:
             prover.successes.setdefault(key, []).append(plan)

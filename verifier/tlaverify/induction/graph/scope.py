@@ -15,7 +15,7 @@ from tlaverify.induction.graph.assumption_units import (
     write_added_assumption,
     write_unnamed_assumption,
 )
-from tlaverify.induction.graph.cells import CellPlan, deduplicate
+from tlaverify.induction.graph.cells import AuxiliaryUnits, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.finite_sets import write_corollaries
 from tlaverify.induction.graph.facts.helpers import find_large_helpers, state_defining_equation
 from tlaverify.induction.graph.facts.operators import OPERATORS
@@ -156,6 +156,12 @@ class ProofScope:
         for unit in units:
             self.outline.above[unit.identifier] = unit
             self.outline.libraries[unit.identifier] = libraries
+
+    def adopt(self, units: AuxiliaryUnits) -> None:
+        """Add those units of another module for the system that this one lacks."""
+        for unit, libraries in units:
+            if unit.identifier not in self.outline.above:
+                self.add_units([unit], *libraries)
 
     def _add_assumptions(self) -> list[str]:
         """State the added assumptions, and a lemma for each unnamed one.  Returns all names."""

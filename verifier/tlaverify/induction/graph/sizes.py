@@ -7,9 +7,9 @@ from functools import lru_cache
 from typing import Final
 
 from tlaverify.induction.graph.cells import INIT, CellKey
-from tlaverify.induction.graph.facts.finite_sets import FIRST_FACTS
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
-from tlaverify.induction.problem.counting import counts_state, list_counted_sets
+from tlaverify.induction.problem.choices import ChoiceOperator
+from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.induction.problem.folds import FoldCall
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
@@ -26,7 +26,6 @@ class SizeFacts:
     def __init__(self, system: TransitionSystem, formulas: Mapping[str, Term]) -> None:
         self._system: Final = system
         definitions = system.definitions
-        self._counting: Final = {name for name, f in formulas.items() if counts_state(f, definitions)}
         self._with_operators: Final = {
             name for name, f in formulas.items() if _needs_operator_facts(f, system)
         }
@@ -40,36 +39,43 @@ class SizeFacts:
         """Like ``matter``, for a step about these terms."""
         return self._assumes_sizes or any(mentions_sizes(term, self._system) for term in terms)
 
+    def are_counted_in(self, terms: Iterable[Term]) -> bool:
+        """Whether the terms themselves mention cardinalities, finiteness or a sum over a set."""
+        return any(
+            _mentions_finite_sets(term, self._system) or _has_sum(term, self._system) for term in terms
+        )
+
     def concern(self, conjunct: str) -> bool:
         """Whether the conjunct itself is about sizes."""
         return conjunct in self._formulas and _mentions_finite_sets(self._formulas[conjunct], self._system)
 
-    def choose_first(
-        self, key: CellKey, premises: Iterable[str] = (), are_selected: bool = True
-    ) -> tuple[str, ...]:
-        """The facts to begin with.  Unless the premises ``are_selected``, most of them are unused."""
-        names = {key.conjunct}
-        if are_selected or self._with_operators:
-            names.update(premises)
+    def choose_first(self, key: CellKey, premises: Iterable[str] = ()) -> tuple[str, ...]:
+        """The facts to begin with."""
         facts: list[str] = []
-        if are_selected and names & self._counting - self._with_operators:
-            facts += FIRST_FACTS
         if self._assumes_two and key.column != INIT:
             facts.append("TwoElements")
-        if names & self._with_operators:
+        if self._with_operators & {key.conjunct, *premises}:
             facts.append(OPERATORS)
         return tuple(facts)
 
 
 def _needs_operator_facts(formula: Term, system: TransitionSystem) -> bool:
     """The encoder knows the usual choices without bound variables."""
-    return any(site.scope or isinstance(use, FoldCall) for site, use in find_uses(formula, system).items())
+    uses = find_uses(formula, system).items()
+    return any(
+        isinstance(use, FoldCall) or (site.scope and isinstance(use, ChoiceOperator)) for site, use in uses
+    )
 
 
 @lru_cache(512)  # each proposal asks for the same actions and assumptions
 def mentions_sizes(term: Term, system: TransitionSystem) -> bool:
     """Whether the term mentions cardinalities, finiteness or an operator whose facts may need it."""
     return _mentions_finite_sets(term, system) or bool(find_uses(term, system))
+
+
+def _has_sum(term: Term, system: TransitionSystem) -> bool:
+    folds = (use for use in find_uses(term, system).values() if isinstance(use, FoldCall))
+    return any(fold.over == "set" and fold.summand is not None for fold in folds)
 
 
 def _mentions_finite_sets(term: Term, system: TransitionSystem) -> bool:

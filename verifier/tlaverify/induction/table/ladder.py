@@ -13,7 +13,7 @@ from itertools import zip_longest
 from typing import Final
 
 from tlaverify.induction.graph import attempts
-from tlaverify.induction.graph.attempts import Depth, Rung
+from tlaverify.induction.graph.attempts import Depth, GroundWriter, Rung
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.premises import PremiseSearch
@@ -101,8 +101,10 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Sweep("all-numbers", PremiseSearch.refute_with_all_numbers),
     # Some counterexamples need three elements, or values that only a behaviour builds.
     Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
-    # The library's theorems about sizes slow down the cells that do not need them.
-    Rung("triggered-facts", Depth.PATIENT, attempts.cite_triggered_facts),
+    # ``Cardinality(S) <= 1`` needs no finiteness, but its theorem slows down the cells that do without it.
+    Rung("uniqueness", Depth.PATIENT, attempts.cite_uniqueness),
+    # A guessed lemma is often false, so it gets the sweep "ground" only now.
+    Rung("ground-lemma", attempts.GROUND_DEPTH, attempts.write_ground_proof),
     # A solver that ran out of resources may only need more.
     Rung("longer", Depth.PATIENT, attempts.wait_longer),
     # Premises that suffice in small instances may not suffice in all.
@@ -139,6 +141,6 @@ def decide_cells(cells: PremiseSearch) -> None:
         cells.prove_waiting()
 
 
-def make_cell_prover(trials: CellTrials) -> CellProver:
+def make_cell_prover(trials: CellTrials, ground: GroundWriter | None = None) -> CellProver:
     """A prover that climbs the rungs of the ladder."""
-    return CellProver(trials, [row for row in LADDER if isinstance(row, Rung)])
+    return CellProver(trials, [row for row in LADDER if isinstance(row, Rung)], ground)

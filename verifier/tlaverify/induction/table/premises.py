@@ -434,15 +434,15 @@ class PremiseSearch:
             wanted.update(self.typed)
         return tuple(name for name in self._all if name in wanted)
 
-    def _suggest(self, key: CellKey, names: Sequence[str], are_selected: bool = True) -> CellPlan:
+    def _suggest(self, key: CellKey, names: Sequence[str]) -> CellPlan:
         premises = self._list_premises(key, names)
-        facts = self.builder.sizes.choose_first(key, premises, are_selected)
+        facts = self.builder.sizes.choose_first(key, premises)
         # Finding out which assumptions a cell needs doubles the cost of each failure.
         assumptions = self._list_harmless_assumptions() if self.is_large else frozenset()
         return CellPlan(premises, assumptions=assumptions, facts=facts, quorums=self._has_quorums)
 
     def _suggest_all(self, key: CellKey) -> CellPlan:
-        plan = self._suggest(key, self._all, are_selected=False)
+        plan = self._suggest(key, self._all)
         return replace(plan, assumptions=self._list_harmless_assumptions())
 
     def _suggest_fewest(self, key: CellKey) -> CellPlan:

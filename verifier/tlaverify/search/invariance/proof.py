@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.check.proofs.module import ModuleUnit
@@ -26,6 +26,9 @@ from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.model_graph import Condition, ModelGraph
+
+if TYPE_CHECKING:
+    from tlaverify.induction.table.ground.search import GroundLemmas
 
 
 class InvariantProof(CellBuilder):
@@ -143,9 +146,7 @@ class InvariantProof(CellBuilder):
         is_learned = proposal.without_goal is None
         if proposal.families and (key.column != NEXT or not is_learned):
             return replace(plan, quorums=True)
-        return replace(
-            plan, facts=self.sizes.choose_first(key, plan.premises, is_learned and bool(proposal.needs))
-        )
+        return replace(plan, facts=self.sizes.choose_first(key, plan.premises))
 
     @property
     def loses_types(self) -> bool:
@@ -174,7 +175,8 @@ class GraphView:
     def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
         self.whole: Final = whole or ModelGraph(problem.system)
         self.whole.taken.update(problem.system.module.scope.names)
-        self.prover: Final = make_cell_prover(trials)
+        self.prover: Final = make_cell_prover(trials, self._write_ground_proof)
+        self._ground: GroundLemmas | None = None
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
         self.lemmas: Final[list[Lemma]] = []
@@ -185,6 +187,12 @@ class GraphView:
     @property
     def rows(self) -> dict[str, GraphRow]:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
+
+    def _write_ground_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
+        from tlaverify.induction.table.ground.search import GroundLemmas  # imported late: few models need it
+
+        self._ground = self._ground or GroundLemmas(builder, self.prover.trials, self.whole.taken)
+        return self._ground.prove(builder, key, plan)
 
     def _refresh(self) -> None:
         """Running searches hold these lists, so they change in place."""
@@ -241,7 +249,7 @@ class GraphView:
 
     def add(self, proof: InvariantProof) -> None:
         """Take over the rows of a proof whose module is checked."""
-        if any(plan.draft for plan in proof.graph.plans.values()):  # it may cite what only its module has
+        if not all(plan.is_portable for plan in proof.graph.plans.values()):
             return
         sources = {conjunct.name: lemma for lemma, conjunct in proof.lemmas.items()}
         self.whole.add(proof.graph, sources, self._given)

@@ -1,27 +1,18 @@
-"""The theorems about finite sets that the steps of a proof cite."""
+"""The theorems about sets of one or two elements.  Other counts get ground proofs (ADR 104)."""
 
 from __future__ import annotations
 
 from collections.abc import Container
-from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 
-FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
-"""A step that counts a set in the state begins with these."""
-COUNTING_FACTS: Final = frozenset(
-    (*FIRST_FACTS, "FS_Singleton", "FS_CardinalityType", "FS_AddElement", "FS_RemoveElement", "FS_Subset")
-)
-"""All that such a step may cite."""
-
 
 def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     """Corollaries of FiniteSetTheorems with their proofs, by name. Their variables avoid ``taken``."""
-    s, t, u, x, y = (pick_unused_name(name, taken) for name in "STUxy")
+    s, x, y = (pick_unused_name(name, taken) for name in "Sxy")
     single, two = rf"\A {x}, {y} \in {s} : {x} = {y}", f"Cardinality({s}) = 2"
     pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
-    more = [rf"{x} \in {t}", rf"{s} \subseteq {t}", rf"{t} \subseteq {s} \cup {{{x}}}"]
 
     def prove_via(claim: str, proof: Draft, *facts: str) -> StepsProof:
         return StepsProof(
@@ -43,32 +34,13 @@ def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
             DraftStep("", "QED", ByProof(("<2>1", "<2>3"))),
         )
     )
-    itself, given = ByProof(("<1>1",)), " /\\ ".join(more)
+    itself = ByProof(("<1>1",))
     return {
         "AtMostOneElement": (
             rf"\A {s} : ({single}) => Cardinality({s}) <= 1",
             prove_via(
                 rf"{single}, {s} # {{}} PROVE \E {x} : {s} = {{{x}}}", itself, "FS_EmptySet", "FS_Singleton"
             ),
-        ),
-        "PartIsFinite": (
-            f"\\A {s}, {t} : IsFiniteSet({t}) /\\ {s} \\subseteq {t}\n"
-            rf"  => IsFiniteSet({s}) /\ Cardinality({s}) \in Nat /\ Cardinality({s}) <= Cardinality({t})",
-            ByProof(("FS_Subset", "FS_CardinalityType")),
-        ),
-        "OneElementMore": (
-            f"\\A {s}, {t}, {x} : IsFiniteSet({s}) /\\ {x} \\notin {s} /\\ {given}\n"
-            f"  => Cardinality({t}) = Cardinality({s}) + 1",
-            prove_via(
-                rf"NEW {t}, NEW {x}, {', '.join(more)} PROVE {t} = {s} \cup {{{x}}}", itself, "FS_AddElement"
-            ),
-        ),
-        "SizesOfSubsets": (
-            f"\\A {u} : IsFiniteSet({u}) => \\A {s}, {t} \\in SUBSET {u} :\n"
-            f"  /\\ Cardinality({s}) \\in Nat /\\ Cardinality({u}) \\in Nat\n"
-            f"  /\\ {s} \\subseteq {t} => Cardinality({s}) <= Cardinality({t})\n"
-            rf"  /\ Cardinality({s}) + Cardinality({t}) > Cardinality({u}) => \E {x} \in {s} : {x} \in {t}",
-            ByProof(("FS_MajoritiesIntersect", "FS_Subset", "FS_CardinalityType")),
         ),
         "TwoElements": (
             rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",

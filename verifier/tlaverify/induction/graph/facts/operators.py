@@ -1,4 +1,4 @@
-"""Guess facts about the operators that solvers cannot unfold: folds, choices and counts (ADR 080)."""
+"""Guess facts about the operators that solvers cannot unfold: folds and choices (ADR 080)."""
 
 from __future__ import annotations
 
@@ -10,15 +10,13 @@ from tlaverify.induction.graph.facts.choices import guess_choice_facts
 from tlaverify.induction.graph.facts.folds import guess_fold_facts
 from tlaverify.induction.graph.facts.sums import write_sum_facts
 from tlaverify.induction.graph.facts.writer import FactWriter, OperatorFacts
-from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.choices import ChoiceOperator, find_choices
 from tlaverify.induction.problem.finiteness import find_cardinality, is_known_finite
 from tlaverify.induction.problem.folds import FoldCall, find_folds
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site, find_sites
-from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, conjunction, negation, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
@@ -31,7 +29,7 @@ Use = FoldCall | ChoiceOperator | Bind
 
 @lru_cache(512)  # each cell asks for its action and its premises
 def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
-    """The sites in a formula for which there may be facts."""
+    """The sites in a formula that solvers cannot unfold.  A count gets no facts, but a ground proof."""
 
     def read_count(term: Term) -> Bind | None:
         if not isinstance(term, Apply) or term.op != find_cardinality(system):
@@ -53,7 +51,11 @@ def find_uses(formula: Term, system: TransitionSystem) -> dict[Site, Use]:
 
 
 def guess_facts(
-    problem: Problem, site: Site, use: Use, is_true: Callable[[Term], bool], taken: Container[str]
+    problem: Problem,
+    site: Site,
+    use: FoldCall | ChoiceOperator,
+    is_true: Callable[[Term], bool],
+    taken: Container[str],
 ) -> Iterator[OperatorFacts]:
     """Alternatives for the facts about a site, the best first.  The caller keeps the first that is proved.
 
@@ -65,9 +67,7 @@ def guess_facts(
         return is_true(site.close(formula))
 
     writer = FactWriter(problem, site, taken)
-    if isinstance(use, Bind):
-        yield _write_count_facts(writer, use)
-    elif isinstance(use, ChoiceOperator):
+    if isinstance(use, ChoiceOperator):
         yield from guess_choice_facts(writer, use, holds)
     else:
         has_fixed_step = not variables_in(use.step, problem.system.definitions)
@@ -77,39 +77,3 @@ def guess_facts(
             yield write_sum_facts(writer, use, use.summand)
         if not has_fixed_step:
             yield from guess_fold_facts(writer, use, holds)
-
-
-def _write_count_facts(writer: FactWriter, counted: Bind) -> OperatorFacts:
-    """That the size is zero only without members, and how it changes if one element joins or leaves."""
-    size, domain = writer.site.term, counted.bounds[0].domain
-    assert isinstance(size, Apply)
-    assert domain is not None
-    size = Apply(size.op, (counted,))
-
-    def is_same(element: Term) -> Term:
-        return builtin("<=>", instantiate(counted, [element]), builtin("'", instantiate(counted, [element])))
-
-    def state_difference(element: Term) -> Term:
-        share = builtin("IF", instantiate(counted, [element]), Num(1), Num(0))
-        return builtin("=", builtin("+", builtin("'", size), share), builtin("+", size, builtin("'", share)))
-
-    one, other = Bound(fresh("e"), domain), Bound(fresh("d"), domain)
-    changed, kept = ref(one.symbol), ref(other.symbol)
-    only_one = forall([other], builtin("=>", negation(builtin("=", kept, changed)), is_same(kept)))
-    changes = [
-        builtin("=>", forall([other], is_same(kept)), builtin("=", builtin("'", size), size)),
-        forall([one], builtin("=>", only_one, state_difference(changed))),
-    ]
-    finite = Apply(IS_FINITE, (domain,))
-    is_zero = builtin(
-        "<=>", builtin("=", size, Num(0)), forall([one], negation(instantiate(counted, [changed])))
-    )
-    words: dict[str, Term | str] = {
-        "RANGE": domain,
-        "COUNTED": counted,
-        "IS_SAME": is_same(writer.refer("i")),
-        "DIFFERENCE": state_difference(writer.refer("x")),
-        "DIFFERENCES": writer.site.close(builtin("=>", finite, conjunction(changes))),
-    }
-    claim = conjunction([builtin("\\in", size, builtin("Nat")), is_zero])
-    return writer.write("count", [finite], claim, words, rules={"Rules": "FiniteSetTheorems"}, folded=None)

@@ -1,4 +1,4 @@
-"""The definitions and lemmas that ground proofs add to the module of a table."""
+"""The definitions and lemmas that ground proofs add to the module of a graph."""
 
 from __future__ import annotations
 
@@ -48,32 +48,42 @@ BRIEF_EFFORTS: Final = (FIRST_PASSES, UNTYPED, LONGER)
 class Notation:
     """Declares names, prints terms with them, and checks lemmas.
 
+    reserved   the names in other graphs that may share a module with this one.  It gets the new names.
     operators  the bodies of the added definitions.
     """
 
-    def __init__(self, builder: CellBuilder, trials: CellTrials) -> None:
-        self.builder: Final = builder
+    def __init__(self, builder: CellBuilder, trials: CellTrials, reserved: set[str]) -> None:
+        self.builder, self._scope = builder, builder.scope
         self.system: Final = builder.problem.system
         self.operators: Final[dict[Symbol, Lambda]] = {}
         # A switch such as ``Lossy = FALSE`` would narrow the theorem.
         self._assumptions: Final = frozenset(f for f in builder.scope.optional if not is_builtin(f, "="))
-        self._scope, self._trials = builder.scope, trials
+        self._trials, self._reserved = trials, reserved
         self._needed: Final[set[Term]] = set()
         self._symbols: Final[dict[Term, Symbol]] = {}
         self._proved: Final[dict[str, bool]] = {}
+        self._bound: Final[set[str]] = set()
+        self.move_to(builder)
+
+    def move_to(self, builder: CellBuilder) -> None:
+        """Go on in the module for another graph of the system, with all that was added so far."""
+        old = self.builder.outline
+        self.builder, self._scope = builder, builder.scope
+        self._scope.adopt(old.list_with_libraries(self._reserved))
         system, rows = self.system, (row.formula for row in builder.graph.rows.values())
         texts = reached([system.init, system.next, *system.assumed, *rows], system.definitions)
         binders = (term for text in texts for term in subterms(text) if isinstance(term, Bind))
-        self._bound: Final = {bound.symbol.name for term in binders for bound in term.bounds}
+        self._bound.update(bound.symbol.name for term in binders for bound in term.bounds)
 
     def take_name(self, preferred: str) -> str:
         name = self.pick_name(re.sub(r"\W", "", preferred))
         self._scope.taken.add(name)
+        self._reserved.add(name)
         return name
 
     def pick_name(self, preferred: str, others: Container[str] = ()) -> str:
         """A name that neither the module nor one of its binders has."""
-        groups = (self._scope.taken, self.builder.outline.above, self._bound, others)
+        groups = (self._scope.taken, self._reserved, self.builder.outline.above, self._bound, others)
         return free_name(preferred, lambda name: any(name in group for group in groups), first=2)
 
     def declare(self, name: str, arity: int) -> Symbol:
@@ -189,10 +199,14 @@ class Notation:
         idle = {optional[formula] for formula in new if formula not in self._needed}
         return replace(proof, facts=tuple(fact for fact in proof.facts if fact not in idle))
 
-    def list_assumptions(self, lemma: str) -> frozenset[Term]:
-        """Those from the TLC model on which the lemma rests."""
-        used = {unit.name for unit in write_fact(self.builder.graph, self.builder.outline, lemma).units}
-        return frozenset(formula for formula, name in self._scope.optional.items() if name in used)
+    def cite_lemma(self, plan: CellPlan, lemma: str) -> CellPlan:
+        """The plan that cites only the lemma.  It has the assumptions and units on which that rests."""
+        outline = self.builder.outline
+        used = {unit.identifier for unit in write_fact(self.builder.graph, outline, lemma).units}
+        assumptions = frozenset(formula for formula, name in self._scope.optional.items() if name in used)
+        return replace(
+            plan, assumptions=assumptions, draft=ByProof((lemma,)), units=outline.list_with_libraries(used)
+        )
 
     def is_proved(self, lemma: str) -> bool:
         """Whether the lemma follows from those that it cites.  Its steps then lose their idle assumptions."""

@@ -18,7 +18,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.graph.cells import deduplicate
+from tlaverify.induction.graph.cells import CellPlan, deduplicate
 from tlaverify.induction.table.ground.claim import CellClaim, GoalCase, GroundClaim, InstanceReach
 from tlaverify.induction.table.ground.forms import Form
 from tlaverify.induction.table.ground.laws import Breadth, LawChoice, Terms
@@ -56,6 +56,7 @@ class GroundProof:
 
     def __init__(self, theory: Theory, claim: CellClaim, typed: Container[str]) -> None:
         self._theory, self._notation = theory, theory.notation
+        self._stated = claim
         self._claim = GroundClaim(theory, claim, typed)
         columns = ["Init", *(action.name for action in self._notation.system.actions)]
         suffix = "Follows" if claim.column is None else f"After{columns[claim.column]}"
@@ -108,6 +109,16 @@ class GroundProof:
         # Even a single case stays a step.  As the QED, it would be a new obligation, and be proved again.
         self.lemma.write(ByProof(tuple(self._proved_cases[case] for case in cases)))
         return True
+
+    def make_plan(self) -> CellPlan:
+        """The plan that cites the finished lemma.  A lemma about one state is used in the next."""
+        claim, lemma = self._stated, self.lemma
+        if claim.column is not None:
+            return self._notation.cite_lemma(CellPlan(claim.premises, claim.primed), lemma.name)
+        primed = self._notation.add_lemma(
+            f"{lemma.name}Next", f"({lemma.statement})'", ByProof((lemma.name, "PTL"))
+        )
+        return self._notation.cite_lemma(CellPlan(primed=claim.premises), primed)
 
     def _prove_case(self, case: GoalCase, tactics: Sequence[Tactic]) -> bool:
         too_large = set()  # more laws would not help a solver that has run out of resources

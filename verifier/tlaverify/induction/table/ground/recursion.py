@@ -42,7 +42,7 @@ def prove_by_stability(notation: Notation, key: CellKey, premises: tuple[str, ..
         proof = replace(cited, facts=(*(stays for _, stays in lemmas), *cited.facts))
         name = notation.add_lemma(f"{key.conjunct}Kept", cell.statement, proof)
         if notation.is_proved(name):
-            yield replace(plan, assumptions=notation.list_assumptions(name), draft=ByProof((name,)))
+            yield notation.cite_lemma(plan, name)
 
 
 def _unroll(call: Term, notation: Notation) -> tuple[int, Lambda] | None:

@@ -1,4 +1,4 @@
-"""Try ground proofs for the open cells of a table.  ``table/ladder.py`` gives the order."""
+"""Try ground proofs for open cells.  ``table/ladder.py`` gives the order."""
 
 from __future__ import annotations
 
@@ -9,10 +9,12 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.finite.cells import FiniteResult
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
+from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.ground.claim import CellClaim, InstanceReach
@@ -37,6 +39,7 @@ _SAME_QUORUM: Final = Tactic(
 )
 _TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
 _ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
+_FOR_GUESSES: Final = (*_COUNTING[1:], replace(_TWO_QUORUMS, efforts=_QUICK))
 
 _CHEAP_ROWS: Final = 12
 """With so many conjuncts, an attempt that assumes them all takes about a second."""
@@ -54,7 +57,7 @@ class GroundSearch:
         self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells, typed: Sequence[str]
     ) -> None:
         self._graph, self._fixed, self._typed = builder.graph, fixed, typed
-        self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances)
+        self._theory: Final = Theory(builder, trials, fixed.decider.constants.instances, set())
         self._proofs: Final[dict[CellClaim, GroundProof]] = {}
         self._consequences: Final[dict[str, CellPlan | None]] = {}
 
@@ -121,13 +124,7 @@ class GroundSearch:
         if len(others) < _FEW_ROWS:
             premises = others
         claim = CellClaim(name, tuple(other for other in others if other in premises or other in self._typed))
-        for plan in self._prove(claim, (_SAME_QUORUM, _COUNTING[-1])):
-            proof = self._proofs[claim].lemma
-            lemma = self._theory.notation.add_lemma(
-                f"{proof.name}Next", f"({proof.statement})'", ByProof((proof.name, "PTL"))
-            )
-            return replace(plan, premises=(), primed=claim.premises, draft=ByProof((lemma,)))
-        return None
+        return next(self._prove(claim, (_SAME_QUORUM, _COUNTING[-1])), None)
 
     def _state_claim(self, key: CellKey) -> CellClaim:
         premises, answer = self._graph.plans[key].premises, self._fixed.answers.get(key)
@@ -144,6 +141,34 @@ class GroundSearch:
         if claim not in self._proofs:
             self._proofs[claim] = GroundProof(self._theory, claim, self._typed)
         if self._proofs[claim].prove(tactics, by_cases):
-            lemma = self._proofs[claim].lemma.name
-            assumptions = self._theory.notation.list_assumptions(lemma)
-            yield CellPlan(claim.premises, claim.primed, assumptions=assumptions, draft=ByProof((lemma,)))
+            yield self._proofs[claim].make_plan()
+
+
+class GroundLemmas:
+    """Writes ground proofs for the graphs that a search proposes.  They share one theory.
+
+    reserved  as in ``Notation``.
+    """
+
+    def __init__(self, builder: CellBuilder, trials: CellTrials, reserved: set[str]) -> None:
+        self._theory: Final = Theory(builder, trials, (), reserved)
+        self._plans: Final[dict[CellClaim, CellPlan | None]] = {}
+
+    def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
+        """A ``GroundWriter``."""
+        if key.column == NEXT and not plan.implied and len(builder.graph.system.actions) > 1:
+            return None
+        claim = CellClaim(key.conjunct, plan.premises, key.column)
+        if key.column == NEXT:
+            claim = CellClaim(key.conjunct, plan.primed) if plan.implied else replace(claim, column=1)
+        if claim not in self._plans:
+            with suspend_checkpoints():  # or another search may move the theory to its own graph
+                self._theory.notation.move_to(builder)
+                proof = GroundProof(self._theory, claim, builder.graph.select(Role.TYPES))
+                self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
+        if (found := self._plans[claim]) is None:
+            return None
+        if key.column == NEXT and not plan.implied:
+            assert isinstance(found.draft, ByProof)
+            return replace(found, draft=ByProof(found.draft.facts, builder.outline.system.above_actions))
+        return replace(found, implied=plan.implied)

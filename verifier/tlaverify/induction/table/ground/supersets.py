@@ -49,7 +49,6 @@ class Supersets:
 
     def __init__(self, notation: Notation, names: SetNames) -> None:
         self._notation, self._names = notation, names
-        self._types: Final = dict(notation.builder.problem.typing.types)
         self._lemmas: Final[dict[Term, str]] = {}
         self._largest: Final[dict[Term, Term]] = {}
         for row in notation.builder.graph.rows.values():
@@ -104,7 +103,7 @@ class Supersets:
             is_uniform = is_builtin_of(whole, ("[->]", "Seq"))
             found = [*children(whole)][-1] if is_uniform else self._project(whole, path.args[1], domains)
         elif isinstance(path, Apply):
-            found = self._types.get(path.op) or domains.get(path.op)
+            found = self._notation.builder.problem.typing.types.get(path.op) or domains.get(path.op)
         return found and find_base(found, self._notation)
 
     def _widen_comprehension(self, term: Bind, domains: Domains) -> Term | None:

@@ -1,4 +1,4 @@
-"""The theorems that the ground proofs of one table share.  Each is added when a proof first needs it."""
+"""The theorems that the ground proofs of one system share.  Each is added when a proof first needs it."""
 
 from __future__ import annotations
 
@@ -44,9 +44,11 @@ Laws: TypeAlias = Mapping[str, Symbol]
 class Theory:
     """``citations`` has for each law its theorem, and the definitions that a step expands to use it."""
 
-    def __init__(self, builder: CellBuilder, trials: CellTrials, instances: Sequence[Instance]) -> None:
+    def __init__(
+        self, builder: CellBuilder, trials: CellTrials, instances: Sequence[Instance], reserved: set[str]
+    ) -> None:
         self._instances = instances
-        self.notation: Final = Notation(builder, trials)
+        self.notation: Final = Notation(builder, trials, reserved)
         self.names: Final = SetNames(self.notation)
         self.supersets: Final = Supersets(self.notation, self.names)
         self.forms: Final = Forms(self.notation, self.names)
