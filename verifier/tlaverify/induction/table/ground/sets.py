@@ -15,10 +15,12 @@ from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.problem.finiteness import CARDINALITY
 from tlaverify.induction.problem.folds import FoldCall, read_fold
 from tlaverify.induction.table.ground.notation import Notation, find_module_name
-from tlaverify.kernel.binders import abstract_subterms
+from tlaverify.kernel.binders import abstract_subterms, instantiate
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
+    Bind,
+    Binder,
     Kind,
     Level,
     Num,
@@ -26,8 +28,10 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    conjunction,
     is_builtin,
     is_builtin_of,
+    negation,
     ref,
 )
 
@@ -63,9 +67,21 @@ class SetNames:
         if fold := self.read_sum(term):
             self.sums.add(fold.call.op)
             return fold.apply_to(self.name_set(fold.range))
+        if is_builtin_of(term, ("\\in", "\\notin")) and (test := self._open_membership(*term.args)):
+            return self.hide(test if is_builtin(term, "\\in") else negation(test))
         if (body := self._notation.expand_call(term)) is not None:
             return term if self.hide(body) == body else self.hide(body)
         return map_children(term, self.hide)
+
+    def _open_membership(self, member: Term, family: Term) -> Term | None:
+        r"""``votes \in Majority`` as a condition on the size of votes, if the family is defined by one."""
+        family = self._notation.unfold(family)
+        if not isinstance(family, Bind) or family.binder is not Binder.FILTER:
+            return None
+        domain = family.bounds[0].domain
+        if not is_builtin(domain, "SUBSET") or CARDINALITY not in self._notation.list_symbols([family]):
+            return None
+        return conjunction([builtin("\\in", member, domain), instantiate(family, [member])])
 
     def name_set(self, members: Term) -> Term:
         if self._notation.is_constant(members):

@@ -91,8 +91,8 @@ def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) 
     with suppress(OutOfTime):
         if not _has_hard_types(run, search):
             yield from _revise_until_proved(run, search, with_clauses=is_second_round)
-        if _has_hard_types(run, search):
-            yield from _propose_with_few_types(run, search, with_lemmas=is_second_round)
+        if not is_second_round and _has_hard_types(run, search):
+            yield from _propose_with_few_types(run, search)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
 
 
@@ -112,23 +112,18 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
     )
 
 
-def _propose_with_few_types(run: InferenceRun, search: SupportSearch, with_lemmas: bool) -> Proposals[None]:
+def _propose_with_few_types(run: InferenceRun, search: SupportSearch) -> Proposals[None]:
     """Try the goal without types, and with those of its own variables.  Quick mining has more types."""
     problem, goal, mine = run.problem, run.problem.searched, search.mine
     own = variables_in(goal, problem.system.definitions)
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
-    if with_lemmas:
-        support = search.find_support([goal], run.shared.proved.statements, with_clauses=False) or {}
-        run.supporting = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
-        seems_inductive = bool(run.supporting)
-    else:
-        seems_inductive = not search.has_counterexample(goal)
-        yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
+    seems_inductive = not search.has_counterexample(goal)
+    yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
     if seems_inductive and not run.has_costly_goal:
-        domains = yield from prove_domains(run, mine, [goal, *run.supporting])
+        domains = yield from prove_domains(run, mine, [goal])
         counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in [*map(ref, own)])
-        lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted), *run.supporting]
+        lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted)]
         yield Proposal(replace(problem, typing=domains.typing), [*dict.fromkeys(lemmas)], Depth.GLANCE)
 
 
