@@ -88,6 +88,7 @@ class Splicer:
         self._chance = Random(1)
         self._pool: list[Spliced] = []
         self._numbers: dict[Term, int] = {}
+        self._tests: dict[tuple[int, Walks], Callable[[State], bool]] = {}  # comparing formulas is slow
 
     def list_actions_on(self, formula: Term) -> list[int]:
         """The actions that may change a variable of the formula."""
@@ -254,10 +255,14 @@ class Splicer:
         numbered = [(self._number(formula), formula) for formula in formulas]
 
         def satisfies(spliced: Spliced) -> bool:
+            truth = spliced.truth
             for number, formula in numbered:
-                if number not in spliced.truth:
-                    spliced.truth[number] = spliced.walks.test(formula)(spliced.state)
-                if not spliced.truth[number]:
+                if number not in truth:
+                    key = number, spliced.walks
+                    if key not in self._tests:
+                        self._tests[key] = spliced.walks.test(formula)
+                    truth[number] = self._tests[key](spliced.state)
+                if not truth[number]:
                     return False
             return True
 

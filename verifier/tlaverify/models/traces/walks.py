@@ -5,17 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from itertools import islice
+from operator import itemgetter
 from random import Random
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
-from tlaverify.kernel.term import Bind, Symbol, Term
+from tlaverify.kernel.term import Bind, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored, OutOfSteps
 from tlaverify.models.states.walks import random_walk
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Violated, search_instance
 
 FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
@@ -151,20 +153,30 @@ class Walks:
     def test(self, formula: Term) -> Callable[[State], bool]:
         """A function that tells whether the formula is true; without a value it is not."""
         if formula not in self._tests:
-            evaluate, read = self.compile_term(formula, ()), self.instance.reads(formula).now
-            places = [i for i, variable in enumerate(self.instance.system.variables) if variable in read]
-            known: dict[tuple[Value, ...], bool] = {}
-
-            def holds(state: State) -> bool:
-                values = tuple([state[i] for i in places])
-                if values not in known:
-                    self.instance.allow(_ITERATIONS, _ANSWERS)
-                    value = evaluate(state)
-                    known[values] = isinstance(value, Boolean) and value.value
-                return known[values]
-
-            self._tests[formula] = holds
+            whole = unfold_head(formula, self.instance.system.own)
+            if is_builtin(whole, "/\\"):  # a conjunct reads fewer variables, so their values recur more often
+                tests = [self.test(part) for part in whole.args]
+                self._tests[formula] = lambda state: all(test(state) for test in tests)
+            else:
+                self._tests[formula] = self._compile_test(formula)
         return self._tests[formula]
+
+    def _compile_test(self, formula: Term) -> Callable[[State], bool]:
+        evaluate, read = self.compile_term(formula, ()), self.instance.reads(formula).now
+        places = [i for i, variable in enumerate(self.instance.system.variables) if variable in read]
+        select: Callable[[State], object] = itemgetter(*places) if places else lambda _: ()
+        known: dict[object, bool] = {}
+
+        def holds(state: State) -> bool:
+            values = select(state)
+            is_true = known.get(values)
+            if is_true is None:
+                self.instance.allow(_ITERATIONS, _ANSWERS)
+                value = evaluate(state)
+                is_true = known[values] = isinstance(value, Boolean) and value.value
+            return is_true
+
+        return holds
 
     def find_counterexample(self, formula: Term) -> State | None:
         """The first reachable state in which the formula is not true."""
