@@ -30,8 +30,9 @@ from tlaverify.induction.graph.attempts import (
     climb_ladder,
 )
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import CellFailure, CellKey, CellPlan, CellProof
+from tlaverify.induction.graph.cells import INIT, CellFailure, CellKey, CellPlan, CellProof
 from tlaverify.induction.graph.facts.helpers import is_large
+from tlaverify.induction.graph.facts.operators import OPERATORS
 from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
 from tlaverify.induction.graph.sizes import mentions_sizes
@@ -63,6 +64,7 @@ class CellProver:
     failures   the attempts that need not be repeated.
     blame      how often each cell has ended a proof.  The same few actions fail for most conjuncts.
     ground     writes ground proofs on their rung.  A table has sweeps for them instead.
+    with_operators  for an action, the last plan that has needed their facts.  Other rows need the same.
     has_slow_rows  whether a whole row has been slow to fail.
     """
 
@@ -72,6 +74,7 @@ class CellProver:
     successes: dict[CellKey, list[CellPlan]] = field(default_factory=dict)
     failures: dict[tuple[CellProof, Effort | None], CellFailure] = field(default_factory=dict)
     blame: Counter[CellKey] = field(default_factory=Counter)
+    with_operators: dict[int, CellPlan] = field(default_factory=dict)
     has_slow_rows: bool = False
     _facts: dict[ModuleUnit, bool] = field(default_factory=dict)
 
@@ -272,6 +275,8 @@ class _Rounds:
         yield plan
         if plan.draft or (failures[key].is_cut_short and self._should_split(key)):
             return
+        if self._depth >= Depth.BRIEF and (earlier := self._prover.with_operators.get(key.column)):
+            yield replace(plan, facts=earlier.facts, effort=earlier.effort)
         plan = replace(
             plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key, self._depth)
         )
@@ -395,5 +400,7 @@ class _Rounds:
         self._note_assumptions(key)
         if self._builder.is_step_goal(key):  # a refinement has many premises, and only one verdict
             note_progress()
+        if key.column > INIT and OPERATORS in plan.facts:
+            prover.with_operators[key.column] = plan
         if plan.is_portable:
             prover.successes.setdefault(key, []).append(plan)

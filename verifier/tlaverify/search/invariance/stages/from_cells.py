@@ -91,8 +91,8 @@ def _take_turn(run: InferenceRun, search: SupportSearch, is_second_round: bool) 
     with suppress(OutOfTime):
         if not _has_hard_types(run, search):
             yield from _revise_until_proved(run, search, with_clauses=is_second_round)
-        if not is_second_round and _has_hard_types(run, search):
-            yield from _propose_with_few_types(run, search)
+        if _has_hard_types(run, search):
+            yield from _propose_with_few_types(run, search, is_second_round)
     run.shared.note_waste(CELLS, get_seconds_spent() - search.preparation - began)
 
 
@@ -112,15 +112,22 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
     )
 
 
-def _propose_with_few_types(run: InferenceRun, search: SupportSearch) -> Proposals[None]:
+def _propose_with_few_types(
+    run: InferenceRun, search: SupportSearch, is_second_round: bool
+) -> Proposals[None]:
     """Try the goal without types, and with those of its own variables.  Quick mining has more types."""
     problem, goal, mine = run.problem, run.problem.searched, search.mine
     own = variables_in(goal, problem.system.definitions)
     if goal == problem.typing.formula or len(own) == len(problem.system.variables):
         return
-    seems_inductive = not search.has_counterexample(goal)
+    if is_second_round:  # lemmas seldom do without types, so they are left to quick mining
+        support = search.find_support([goal], run.shared.proved.statements, with_clauses=False) or {}
+        run.supporting = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
+        return
+    if search.has_counterexample(goal):
+        return
     yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
-    if seems_inductive and not run.has_costly_goal:
+    if not run.has_costly_goal:
         domains = yield from prove_domains(run, mine, [goal])
         counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in [*map(ref, own)])
         lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted)]

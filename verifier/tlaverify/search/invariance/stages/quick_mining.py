@@ -124,7 +124,7 @@ def propose_quickly_mined(run: InferenceRun) -> Proposals[None]:
     shapes = find_shapes(run, mine, sources if run.is_large else set(mine.system.variables))
     yield from shapes.complete()
     lemmas = begin_selection(run, mine, shapes)
-    lemmas.selection.require(goal, mine.list_stronger_forms(goal))
+    lemmas.selection.require(goal, [*mine.list_stronger_forms(goal), *run.supporting])
     if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
         lemmas.selection.add_bounds(None)
     yield from _propose_in_turns(lemmas, cost)

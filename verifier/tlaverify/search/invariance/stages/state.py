@@ -141,6 +141,7 @@ class InferenceRun:
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
+    supporting  lemmas with which the goal is inductive for fixed constants, if the types are.
     holding    a proposal that is inductive for fixed constants, but has resisted the first passes.
     doubtful   a violation in an instance for which an ASSUME could not be decided.
     refused    the error to raise if no search could start.
@@ -162,6 +163,7 @@ class InferenceRun:
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None
+    supporting: list[Term] = field(default_factory=list)
     holding: Proposal | None = None
     doubtful: Trace | None = None
     refused: DiagnosticError | None = None
