@@ -122,7 +122,9 @@ def _propose_with_few_types(
         return
     if is_second_round:  # lemmas seldom do without types, so they are left to quick mining
         support = search.find_support([goal], run.shared.proved.statements, with_clauses=False) or {}
-        run.supporting = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
+        lemmas = [lemma for lemma in dict.fromkeys(chain(*support.values())) if lemma != goal]
+        # Bounds on counts often fit together only because the instance is small.
+        run.supporting = [] if any(list_counted_sets(conjunction(lemmas), {})) else lemmas
         return
     if search.has_counterexample(goal):
         return
