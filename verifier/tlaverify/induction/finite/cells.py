@@ -20,7 +20,7 @@ from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, Symbolic
 from tlaverify.encodings.finite.symbolic import Ternary, or_undefined
 from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
-from tlaverify.induction.finite.states import is_state_cut, make_state
+from tlaverify.induction.finite.states import make_state
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.circuits import CircuitSolver
@@ -138,10 +138,12 @@ def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
 
 
 def _is_state_cut(task: CellsTask) -> bool:
+    grounder = task.system.make_grounder(Precision.EXACT, _LIMITS[0])
     try:
-        return is_state_cut(task.system, _LIMITS[0], [*task.invariant.values()])
+        make_state(task.system, grounder, [*task.invariant.values()])
     except TOO_LARGE:
         return True
+    return bool(grounder.cuts)
 
 
 def _decide_cell(

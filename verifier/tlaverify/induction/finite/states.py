@@ -35,24 +35,13 @@ _Lengths = Callable[[Term], int | OpaqueSequence | None]
 
 def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]) -> SymbolicStep:
     """The state lacks the variables without a type.  Its user must assert the formulas, besides its guard."""
-    parts = _list_parts(system, formulas)
+    parts = [
+        unfold_head(part, system.definitions)
+        for f in formulas
+        for part in all_conjuncts(f, system.definitions)
+    ]
     lengths = cache(partial(_bound_lengths, system, parts))
     return _assign_variables(system, grounder, parts, lambda part: lengths().get(part))
-
-
-def is_state_cut(system: FixedSystem, limits: Limits, formulas: Sequence[Term]) -> bool:
-    """Whether ``make_state`` leaves out some states.  Raises one of TOO_LARGE."""
-    # Bounds on lengths take long to prove, and do not matter if something else is cut.
-    short, whole = (system.make_grounder(Precision.EXACT, limits) for _ in range(2))
-    _assign_variables(system, short, _list_parts(system, formulas), lambda _: 1)
-    if not short.cuts:
-        make_state(system, whole, formulas)
-    return bool(short.cuts or whole.cuts)
-
-
-def _list_parts(system: FixedSystem, formulas: Sequence[Term]) -> list[Term]:
-    definitions = system.definitions
-    return [unfold_head(part, definitions) for f in formulas for part in all_conjuncts(f, definitions)]
 
 
 def _assign_variables(
@@ -131,6 +120,8 @@ def _bound_lengths(system: FixedSystem, parts: Sequence[Term]) -> dict[Term, int
     solver = CircuitSolver(grounder.circuit, system.budget)
     solver.require(assumed.holds, *(is_at_most(0, length) for own in lengths.values() for length in own))
     for part in parts:
+        if grounder.cuts:  # no bound would be trusted
+            break
         if part in about_lengths or not isinstance(part, Bind):  # quantifiers cost most, and seldom help
             with suppress(TooLarge):
                 solver.require(grounder.formula(part, {}, frame).holds)

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import permutations
-from typing import Final
+from typing import Final, TypeAlias
 
 from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
@@ -48,6 +48,8 @@ _QUICK_BUDGET: Final = 4_000_000
 
 That is about a second, which each open cell may cost.
 """
+
+PremiseTest: TypeAlias = Callable[[Sequence[str]], bool]
 
 
 class Scopes(Enum):
@@ -98,8 +100,13 @@ class CounterexampleSearch:
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
 
-    def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
-        """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
+    def refine(
+        self, key: CellKey, premises: Sequence[str], scopes: Scopes, suffice: PremiseTest | None = None
+    ) -> Refinement:
+        """Add premises until there is no small counterexample, or one in which the whole candidate holds.
+
+        suffice  is asked after each new premise, and may end the search.
+        """
         premises = tuple(premises)
         while (found := self._search(key, premises, scopes)) is not None:
             whole = self.build_obligation(key, self._formulas)
@@ -111,6 +118,8 @@ class CounterexampleSearch:
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
                 return Refinement(premises, self._read_refutation(key, whole, with_short_names(whole, found)))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
+            if suffice is not None and suffice(premises):
+                break
         return Refinement(premises)
 
     def _list_separations(self, found: Counterexample) -> Iterator[Term]:

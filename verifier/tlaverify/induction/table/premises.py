@@ -23,7 +23,7 @@ from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.graph.prover import MAX_OPEN_STEPS, CellProver
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
-from tlaverify.induction.table.counterexamples import Scopes
+from tlaverify.induction.table.counterexamples import PremiseTest, Scopes
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
@@ -289,10 +289,15 @@ class PremiseSearch:
                 self._refine_and_prove(key)
 
     def _refine_and_prove(self, key: CellKey) -> None:
-        plans = self._graph.plans
-        plans[key] = self._suggest(key, self._refute(key, plans[key].premises, Scopes.FIRST))
-        if key not in self.fixed.refuted:
-            self._prove(Depth.GLANCE, [key])
+        def proves(premises: Sequence[str], depth: Depth = Depth.PLAIN) -> bool:
+            self._graph.plans[key] = self._suggest(key, premises)
+            self._prove(depth, [key])
+            return key in self._graph.proved
+
+        # A plain proof takes a fraction of the time of a search that finds no counterexample.
+        premises = self._refute(key, self._graph.plans[key].premises, Scopes.FIRST, proves)
+        if key not in self.fixed.refuted and key not in self._graph.proved:
+            proves(premises, Depth.GLANCE)
 
     def refine_in_first_scope(self) -> None:
         self._refine_premises(Scopes.FIRST)
@@ -418,9 +423,11 @@ class PremiseSearch:
         for key in chain.from_iterable(self._ration()):
             plans[key] = self._suggest(key, self._refute(key, plans[key].premises, scopes))
 
-    def _refute(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> tuple[str, ...]:
+    def _refute(
+        self, key: CellKey, premises: Sequence[str], scopes: Scopes, suffice: PremiseTest | None = None
+    ) -> tuple[str, ...]:
         """Record a counterexample if there is one.  Returns the premises that exclude the spurious ones."""
-        found = self._search.refine(key, premises, scopes)
+        found = self._search.refine(key, premises, scopes, suffice)
         if found.refutation is not None:
             self.fixed.refute(key, found.refutation)
         return found.premises
