@@ -66,3 +66,35 @@ def test_it_is_proved_as_the_module_says_it(
     said = capsys.readouterr().out
     assert ("Mutex is proved for constants of every size" in said) == written.exists() == (code == 0)
     assert ("Mutex is false in a reachable state" in said) == (code == 10)
+
+
+SHELVES = r"""---- MODULE Shelves ----
+EXTENDS FiniteSets, Integers
+CONSTANTS Book, Shelf
+ASSUME IsFiniteSet(Book)
+VARIABLES on, count
+TypeOK == on \in SUBSET (Book \X Shelf) /\ count \in [Shelf -> Int]
+Init == on = {} /\ count = [s \in Shelf |-> 0]
+Put(b, s) == <<b, s>> \notin on /\ on' = on \cup {<<b, s>>} /\ count' = [count EXCEPT ![s] = @ + %s]
+Take(b, s) == <<b, s>> \in on /\ on' = on \ {<<b, s>>} /\ count' = [count EXCEPT ![s] = @ - 1]
+Next == \E b \in Book, s \in Shelf : Put(b, s) \/ Take(b, s)
+Spec == Init /\ [][Next]_<<on, count>>
+Exact == \A s \in Shelf : count[s] = Cardinality({b \in Book : <<b, s>> \in on})
+Rest == \A s \in Shelf : count[s] + Cardinality({b \in Book : <<b, s>> \notin on}) <= Cardinality(Book)
+====
+"""
+
+
+@pytest.mark.slow
+def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None:
+    module, written = tmp_path / "Shelves.tla", tmp_path / "ShelvesProof.tla"
+    module.write_text(SHELVES % "1", encoding="utf-8")
+    model = "SPECIFICATION Spec CONSTANTS Book = {a, b, c} Shelf = {s, t} INVARIANTS Exact Rest"
+    (tmp_path / "Shelves.cfg").write_text(model, encoding="utf-8")
+    assert run(["infer", str(module), "--write", str(written), "--jobs", "1"]) == 0
+    assert written.read_text(encoding="utf-8").count("LEMMA ChangedLaw") == 1
+    assert run(["check", str(written), "--only", "proofs", "--jobs", "1"]) == 0
+
+    # No small instance shows this fault, so the prover must reject it.
+    module.write_text(SHELVES % "(IF @ = 500 THEN 2 ELSE 1)", encoding="utf-8")
+    assert run(["infer", str(module), "-p", "Exact", "--budget", "0.2", "--jobs", "1"]) in (10, 11)
