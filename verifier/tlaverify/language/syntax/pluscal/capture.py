@@ -29,29 +29,36 @@ _Use = tuple[str, frozenset[str]]
 def find_captured(
     statement: Statement, given: Mapping[str, Expression], outer: Sequence[str] = ()
 ) -> set[str]:
-    """The free names of the arguments in ``given`` that the statement would bind.
+    """The names that get another binder if the arguments in ``given`` replace the parameters.
 
     ``outer`` has the variables of the macro's ``with`` statements around it.
     """
     # An argument may be an infix operator, without which the body is no expression.
     symbols = {name: a for name, a in given.items() if a.single and not re.match(r"\w", a.single.text)}
-    captured: set[str] = set()
+    uses: list[_Use] = []
+    if statement.kind == "assignment":
+        uses += ((target, frozenset()) for target in statement.names)
     for index, value in enumerate(statement.values):
         body = value.copy()
         body.replace(symbols)
         is_subscript = statement.kind == "assignment" and index % 2 == 0
-        for name, inner in _list_uses("f" if is_subscript else "", body):
-            bound = inner.union(outer)
-            if name in given and bound and name not in bound:
-                free = {used for used, own in _list_uses(given[name]) if used not in own}
-                # A bound name that is a parameter gets the name of its argument.
-                captured |= free & {"".join(given[b].words) if b in given else b for b in bound}
+        uses += _list_uses("<<>>" if is_subscript else "", body)
+    captured: set[str] = set()
+    for name, inner in uses:
+        if others := inner.union(outer) - {name}:
+            # A bound name that is a parameter gets the name of its argument.
+            bound = {"".join(given[other].words) if other in given else other for other in others}
+            captured |= bound & (_list_free(given[name]) if name in given else {name})
     if statement.kind == "with":
         outer = (*outer, statement.names[0])
     for block in statement.blocks:
         for nested in block:
             captured |= find_captured(nested, given, outer)
     return captured
+
+
+def _list_free(argument: Expression) -> set[str]:
+    return {name for name, bound in _list_uses(argument) if name not in bound}
 
 
 def _list_uses(*parts: Part) -> Sequence[_Use]:

@@ -112,7 +112,7 @@ def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expressio
     for statement in macro.body:
         if captured := find_captured(statement, given):
             name = min(captured)
-            message = f"{call.names[0]} binds {name}, which would capture the {name} in an argument"
+            message = f"{call.names[0]} binds {name}, which would capture the {name} of the caller"
             raise NotPlusCal(message, call.origin, "rename one of them, or write the macro's body here")
 
 
@@ -122,6 +122,8 @@ def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> St
         value.replace(given)
     blocks = [[_with_arguments(inner, given) for inner in block] for block in statement.blocks]
     names = list(statement.names)
+    if statement.kind == "with" and names[0] in given:  # its uses are being hidden, or shown again
+        names[0] = "".join(given[names[0]].words)
     if statement.kind == "assignment":
         for n, name in enumerate(names):
             if name in given:  # the argument may be ``x[i]``
