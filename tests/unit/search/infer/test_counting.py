@@ -98,3 +98,27 @@ def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None
     # No small instance shows this fault, so the prover must reject it.
     module.write_text(SHELVES % "(IF @ = 500 THEN 2 ELSE 1)", encoding="utf-8")
     assert run(["infer", str(module), "-p", "Exact", "--budget", "0.2", "--jobs", "1"]) in (10, 11)
+
+
+@pytest.mark.slow
+def test_a_ground_proof_lists_its_switch_and_serves_an_action_property(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    text = (SHELVES % "(IF Careful THEN 1 ELSE 0)").replace("Book, Shelf", "Book, Shelf, Careful")
+    positive = "Positive == [][\\A s \\in Shelf : count'[s] >= 0]_count\n===="
+    (tmp_path / "Shelves.tla").write_text(text.replace("====", positive), encoding="utf-8")
+    model = "CONSTANTS Book = {a, b, c} Shelf = {s, t} Careful = TRUE INVARIANT Exact PROPERTY Positive"
+    (tmp_path / "Shelves.cfg").write_text(f"SPECIFICATION Spec {model}", encoding="utf-8")
+    assert run(["infer", str(tmp_path / "Shelves.tla"), "--jobs", "1"]) == 0
+    assert "Careful = TRUE  [" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_prove_finds_a_count_that_the_types_need(tmp_path: Path) -> None:
+    text = (SHELVES % "1").partition("Exact ==")[0].replace("Put(b, s) ==", r"Put(b, s) == count[s] < 2 /\ ")
+    text = text.replace("-> Int", "-> Nat").replace("Integers", "Integers, TLAPS")
+    few = r"Few == \A s \in Shelf : Cardinality({b \in Book : <<b, s>> \in on}) <= 2"
+    (tmp_path / "Shelves.tla").write_text(
+        f"{text}{few}\nTHEOREM Goal == Spec => []Few\n====\n", encoding="utf-8"
+    )
+    assert run(["prove", str(tmp_path / "Shelves.tla"), "Goal", "--jobs", "1"]) == 0

@@ -48,14 +48,16 @@ class Depth(IntEnum):
     """The whole budget, and a search for a counterexample."""
 
 
-GROUND_DEPTH: Final = Depth.PATIENT
 GroundWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | None]
 """Proves a lemma for the cell from the plan's premises, and returns a plan that cites it."""
 
 
 @dataclass(frozen=True)
 class OpenCell:
-    """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources."""
+    """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources.
+
+    ground  None if the cell is not worth a ground proof.
+    """
 
     builder: CellBuilder
     key: CellKey
@@ -136,10 +138,13 @@ def cite_uniqueness(cell: OpenCell) -> Iterator[CellPlan]:
 
 def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
     builder = cell.builder
-    if cell.ground is None or cell.quorum_facts or builder.is_step_goal(cell.key):
-        return
     counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
-    if counts and (plan := cell.ground(builder, cell.key, cell.plan)):
+    if (
+        cell.ground
+        and counts
+        and not cell.quorum_facts
+        and (plan := cell.ground(builder, cell.key, cell.plan))
+    ):
         yield replace(plan, effort=FIRST_PASSES)
 
 
@@ -150,8 +155,10 @@ def wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
 
 def assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
     if not cell.quorum_facts:
-        yield cell.with_all_premises()
-        yield from toggle_operator_facts(replace(cell, plan=cell.with_all_premises()))
+        whole = replace(cell, plan=cell.with_all_premises())
+        yield whole.plan
+        yield from toggle_operator_facts(whole)
+        yield from write_ground_proof(whole)
 
 
 def run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:

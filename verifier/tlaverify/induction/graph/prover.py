@@ -20,7 +20,6 @@ from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
-    GROUND_DEPTH,
     MOST_PASSES,
     Depth,
     GroundWriter,
@@ -192,7 +191,9 @@ class _Rounds:
                 key = queue.pop(0)
                 if plan := self._choose_plan(key):
                     batch[key] = plan
-                elif self._should_split(key) or self._needs_ground_cases(key):
+                elif self._should_split(key) or (
+                    self._builder.can_split(key) and self._deserves_ground_proof(key)
+                ):
                     queue[:0] = self._split(key)
                 elif self._exhaustive:
                     failed.append(key)
@@ -239,12 +240,15 @@ class _Rounds:
         is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
         return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
-    def _needs_ground_cases(self, key: CellKey) -> bool:
-        """A ground proof is about one action."""
-        builder = self._builder
-        if self._prover.ground is None or self._depth < GROUND_DEPTH or not builder.can_split(key):
+    def _deserves_ground_proof(self, key: CellKey) -> bool:
+        """Nothing else helps with a conjunct that counts under a quantifier, so that gets one sooner."""
+        if self._prover.ground is None or self._depth < Depth.BRIEF:
             return False
-        return builder.sizes.are_counted_in(builder.list_terms(key, self._graph.plans[key]))
+        sizes, terms = self._builder.sizes, self._builder.list_terms(key, self._graph.plans[key])
+        if self._depth is Depth.BRIEF:
+            return sizes.are_quantified_in(terms[1:])
+        rows = (row.formula for row in self._graph.rows.values())  # a later rung assumes them all
+        return sizes.are_counted_in(terms) or sizes.are_quantified_in(rows)
 
     def _list_cases(self, row: CellKey) -> list[CellKey]:
         return [row._replace(column=column) for column in range(1, self._graph.stuttering_column)]
@@ -286,7 +290,8 @@ class _Rounds:
         plan = replace(plan, assumptions=plan.assumptions | optional)
         yield plan
         if not self._should_split(key):
-            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, self._prover.ground)
+            ground = self._prover.ground if self._deserves_ground_proof(key) else None
+            cell = OpenCell(builder, key, plan, failures[key].is_cut_short, ground)
             yield from climb_ladder(self._prover.rungs, cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:

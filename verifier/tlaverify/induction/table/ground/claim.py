@@ -10,6 +10,7 @@ from itertools import islice, product
 from typing import Final
 
 from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan, CellProof
+from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.table.ground.forms import Form
 from tlaverify.induction.table.ground.instances import Instantiator
 from tlaverify.induction.table.ground.supersets import find_base
@@ -76,7 +77,9 @@ class GroundClaim:
 
     def __init__(self, theory: Theory, claim: CellClaim, typed: Container[str]) -> None:
         self._theory, self._notation, self._claim = theory, theory.notation, claim
-        self._is_step, forms = claim.column not in (None, INIT), theory.forms
+        self.is_step_goal: Final = self._notation.builder.graph.rows[claim.goal].role is Role.STEP_GOAL
+        self._is_primed = claim.column not in (None, INIT) and not self.is_step_goal
+        forms = theory.forms
         self.picks: Final = [] if claim.column is None else forms.restate_action(claim.column)
         self.parameters: Final = [bound for form in self.picks for bound in form.bounds]
         self.action: Final = [part for form in self.picks for part in self.list_conjuncts(form)]
@@ -97,7 +100,7 @@ class GroundClaim:
         self.goal: Final = self._after(substitute(self.form.call, self._values))
 
     def _after(self, term: Term) -> Term:
-        return builtin("'", term) if self._is_step and not self._notation.is_constant(term) else term
+        return builtin("'", term) if self._is_primed and not self._notation.is_constant(term) else term
 
     def list_conjuncts(self, form: Form) -> Iterator[Term]:
         """Those that no later step picks witnesses for."""

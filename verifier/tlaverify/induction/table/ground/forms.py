@@ -14,6 +14,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep
 from tlaverify.induction.graph.cells import INIT, deduplicate, join_steps
+from tlaverify.induction.graph.graph import Role
 from tlaverify.induction.table.ground.notation import Notation
 from tlaverify.induction.table.ground.sets import SetNames
 from tlaverify.induction.table.ground.variants import list_variant_symbols, read_generated
@@ -86,6 +87,8 @@ class Forms:
 
     def _add_equivalence(self, name: str, restated: Term, proof: Draft) -> str:
         same = f"{name} <=> {self._notation.print(restated)}"
+        if self._notation.builder.graph.rows[name].role is Role.STEP_GOAL:  # it cannot be primed
+            return self._notation.add_lemma(f"{name}Form", same, proof)
         in_both = join_steps([DraftStep("1", same, proof)], (), ["PTL"])
         return self._notation.add_lemma(f"{name}Form", f"/\\ {same}\n/\\ ({same})'", in_both)
 

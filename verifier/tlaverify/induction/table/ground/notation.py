@@ -56,8 +56,6 @@ class Notation:
         self.builder, self._scope = builder, builder.scope
         self.system: Final = builder.problem.system
         self.operators: Final[dict[Symbol, Lambda]] = {}
-        # A switch such as ``Lossy = FALSE`` would narrow the theorem.
-        self._assumptions: Final = frozenset(f for f in builder.scope.optional if not is_builtin(f, "="))
         self._trials, self._reserved = trials, reserved
         self._needed: Final[set[Term]] = set()
         self._symbols: Final[dict[Term, Symbol]] = {}
@@ -69,7 +67,7 @@ class Notation:
         """Go on in the module for another graph of the system, with all that was added so far."""
         old = self.builder.outline
         self.builder, self._scope = builder, builder.scope
-        self._scope.adopt(old.list_with_libraries(self._reserved))
+        self._scope.adopt(old.list_with_libraries(old.above))
         system, rows = self.system, (row.formula for row in builder.graph.rows.values())
         texts = reached([system.init, system.next, *system.assumed, *rows], system.definitions)
         binders = (term for text in texts for term in subterms(text) if isinstance(term, Bind))
@@ -163,7 +161,7 @@ class Notation:
 
     def cite_assumptions(self, terms: Sequence[Term], folded: Container[Symbol] = ()) -> ByProof:
         """A proof from the ASSUMEs and the definitions of the terms."""
-        plan = CellPlan(assumptions=self._assumptions, expanded=True)
+        plan = CellPlan(assumptions=frozenset(self._scope.optional), expanded=True)
         definitions = self.list_definitions([*terms, *self.system.assumed], folded)
         return self._scope.cite(plan, (), definitions, is_action=False)
 
@@ -193,10 +191,13 @@ class Notation:
         """Cite only those assumptions from the TLC model that this step or a proved cell needs."""
         graph, optional = self.builder.graph, self._scope.optional
         used = self._needed.union(*(graph.plans[key].assumptions for key in graph.proved))
+        # A switch such as ``Lossy = FALSE`` narrows a theorem, so each step must need it for itself.
+        used = {formula for formula in used if not is_builtin(formula, "=")}
         if not (new := [f for f, name in optional.items() if name in proof.facts and f not in used]):
             return proof
-        self._needed.update(find_needed_assumptions(obligation, new, effort, self._trials))
-        idle = {optional[formula] for formula in new if formula not in self._needed}
+        needed = find_needed_assumptions(obligation, new, effort, self._trials)
+        self._needed.update(needed)
+        idle = {optional[formula] for formula in new if formula not in needed}
         return replace(proof, facts=tuple(fact for fact in proof.facts if fact not in idle))
 
     def cite_lemma(self, plan: CellPlan, lemma: str) -> CellPlan:

@@ -40,6 +40,7 @@ class Tactic:
     hides_numbering  whether the solver is not told that processes are numbers.
     is_early         whether the goal is first shown before the action, as if the new message were sent then.
     is_apart         whether each inclusion between counted sets is a step of its own.
+    is_general       whether the laws are stated for all instances of the premises.
     """
 
     reach: InstanceReach
@@ -49,6 +50,7 @@ class Tactic:
     hides_numbering: bool = False
     is_early: bool = False
     is_apart: bool = False
+    is_general: bool = False
 
 
 class GroundProof:
@@ -113,7 +115,7 @@ class GroundProof:
     def make_plan(self) -> CellPlan:
         """The plan that cites the finished lemma.  A lemma about one state is used in the next."""
         claim, lemma = self._stated, self.lemma
-        if claim.column is not None:
+        if claim.column is not None or self._claim.is_step_goal:
             return self._notation.cite_lemma(CellPlan(claim.premises, claim.primed), lemma.name)
         primed = self._notation.add_lemma(
             f"{lemma.name}Next", f"({lemma.statement})'", ByProof((lemma.name, "PTL"))
@@ -184,7 +186,9 @@ class GroundProof:
             own = [instance for instance in stated if form.call.op in symbols_in(instance)]
             facts += self._add_instances(form, own)
 
-        choice = LawChoice(theory, self._list_terms(goal, near, tactic), tactic.breadth)
+        choice = LawChoice(
+            theory, self._list_terms(goal, stated if tactic.is_general else near, tactic), tactic.breadth
+        )
         if tactic.is_apart:
             facts += self._prove_inclusions(choice)
         cited = [theory.citations[law] for law in dict.fromkeys(choice.laws.values())]

@@ -39,7 +39,8 @@ _SAME_QUORUM: Final = Tactic(
 )
 _TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
 _ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
-_FOR_GUESSES: Final = (*_COUNTING[1:], replace(_TWO_QUORUMS, efforts=_QUICK))
+_GENERAL_LAWS: Final = Tactic(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
+_FOR_GUESSES: Final = (*_COUNTING[1:], _GENERAL_LAWS, replace(_TWO_QUORUMS, efforts=_QUICK))
 
 _CHEAP_ROWS: Final = 12
 """With so many conjuncts, an attempt that assumes them all takes about a second."""
@@ -103,7 +104,7 @@ class GroundSearch:
             and key.column != INIT
         ):
             yield from self._prove(
-                replace(claim, premises=tuple(self._graph.rows)), (_TWO_QUORUMS, _ALL_LAWS)
+                replace(claim, premises=tuple(self._graph.rows)), (_GENERAL_LAWS, _TWO_QUORUMS, _ALL_LAWS)
             )
 
     def assume_next_state(self, key: CellKey) -> Iterator[CellPlan]:
@@ -156,11 +157,14 @@ class GroundLemmas:
 
     def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
         """A ``GroundWriter``."""
-        if key.column == NEXT and not plan.implied and len(builder.graph.system.actions) > 1:
+        if key.column != NEXT:
+            claim = CellClaim(key.conjunct, plan.premises, key.column)
+        elif plan.implied or builder.names_its_action(key):
+            claim = CellClaim(key.conjunct, plan.primed if plan.implied else plan.premises)
+        elif len(builder.graph.system.actions) == 1:
+            claim = CellClaim(key.conjunct, plan.premises, 1)
+        else:
             return None
-        claim = CellClaim(key.conjunct, plan.premises, key.column)
-        if key.column == NEXT:
-            claim = CellClaim(key.conjunct, plan.primed) if plan.implied else replace(claim, column=1)
         if claim not in self._plans:
             with suspend_checkpoints():  # or another search may move the theory to its own graph
                 self._theory.notation.move_to(builder)
@@ -168,7 +172,7 @@ class GroundLemmas:
                 self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
         if (found := self._plans[claim]) is None:
             return None
-        if key.column == NEXT and not plan.implied:
+        if key.column == NEXT and claim.column is not None:
             assert isinstance(found.draft, ByProof)
             return replace(found, draft=ByProof(found.draft.facts, builder.outline.system.above_actions))
         return replace(found, implied=plan.implied)
