@@ -68,6 +68,7 @@ def test_it_is_proved_as_the_module_says_it(
     assert ("Mutex is false in a reachable state" in said) == (code == 10)
 
 
+MODEL = "SPECIFICATION Spec CONSTANTS Book = {a, b, c} Shelf = {s, t}"
 SHELVES = r"""---- MODULE Shelves ----
 EXTENDS FiniteSets, Integers
 CONSTANTS Book, Shelf
@@ -89,8 +90,7 @@ Rest == \A s \in Shelf : count[s] + Cardinality({b \in Book : <<b, s>> \notin on
 def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None:
     module, written = tmp_path / "Shelves.tla", tmp_path / "ShelvesProof.tla"
     module.write_text(SHELVES % "1", encoding="utf-8")
-    model = "SPECIFICATION Spec CONSTANTS Book = {a, b, c} Shelf = {s, t} INVARIANTS Exact Rest"
-    (tmp_path / "Shelves.cfg").write_text(model, encoding="utf-8")
+    (tmp_path / "Shelves.cfg").write_text(f"{MODEL} INVARIANTS Exact Rest", encoding="utf-8")
     assert run(["infer", str(module), "--write", str(written), "--jobs", "1"]) == 0
     assert written.read_text(encoding="utf-8").count("LEMMA ChangedLaw") == 1
     assert run(["check", str(written), "--only", "proofs", "--jobs", "1"]) == 0
@@ -101,16 +101,21 @@ def test_two_goals_share_the_laws_of_their_ground_proofs(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-def test_a_ground_proof_lists_its_switch_and_serves_an_action_property(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_ground_proof_lists_its_switch(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     text = (SHELVES % "(IF Careful THEN 1 ELSE 0)").replace("Book, Shelf", "Book, Shelf, Careful")
-    positive = "Positive == [][\\A s \\in Shelf : count'[s] >= 0]_count\n===="
-    (tmp_path / "Shelves.tla").write_text(text.replace("====", positive), encoding="utf-8")
-    model = "CONSTANTS Book = {a, b, c} Shelf = {s, t} Careful = TRUE INVARIANT Exact PROPERTY Positive"
-    (tmp_path / "Shelves.cfg").write_text(f"SPECIFICATION Spec {model}", encoding="utf-8")
+    (tmp_path / "Shelves.tla").write_text(text, encoding="utf-8")
+    (tmp_path / "Shelves.cfg").write_text(f"{MODEL} Careful = TRUE INVARIANT Exact", encoding="utf-8")
     assert run(["infer", str(tmp_path / "Shelves.tla"), "--jobs", "1"]) == 0
     assert "Careful = TRUE  [" in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_ground_proof_serves_an_action_property(tmp_path: Path) -> None:
+    text = (SHELVES % "1").partition("Rest ==")[0].replace("Put(b, s) ==", r"Put(b, s) == count[s] < 2 /\ ")
+    positive = r"Positive == [][\A s \in Shelf : count'[s] >= 0]_count"
+    (tmp_path / "Shelves.tla").write_text(f"{text}{positive}\n====\n", encoding="utf-8")
+    (tmp_path / "Shelves.cfg").write_text(f"{MODEL} INVARIANT Exact PROPERTY Positive", encoding="utf-8")
+    assert run(["infer", str(tmp_path / "Shelves.tla"), "--jobs", "1"]) == 0
 
 
 @pytest.mark.slow

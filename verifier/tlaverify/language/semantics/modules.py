@@ -149,7 +149,7 @@ class _Module:
         self.built_in: ModuleInfo | None = None
         self.in_let: set[str] = set()
         self.through_let: set[Symbol] = set()
-        self.scopes: dict[ast.Span, tuple[ast.Unit, Scope]] = {}
+        self.scopes: dict[tuple[ast.Span, str], tuple[ast.Unit, Scope]] = {}
 
     def run(self) -> ModuleInfo:
         """Elaborate all units and collect the errors."""
@@ -268,7 +268,8 @@ class _Module:
 
     def _unit(self, unit: ast.Unit, scope: Scope) -> tuple[Scope, Unit | None]:
         self.elab.within(scope)
-        self.scopes[unit.span] = unit, scope
+        # The definitions of a PlusCal translation may share their span.
+        self.scopes[unit.span, getattr(unit, "name", "")] = unit, scope
         try:
             return self._dispatch(unit, scope)
         except (DiagnosticError, RecursionError) as error:

@@ -5,12 +5,13 @@ The translator is imported only when it is needed, because most modules have no 
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.redefinitions import find_redefinitions
 from tlaverify.language.semantics.translations import point_into_algorithm
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.pluscal.locate import algorithm_of, only_quotes, written_translation
@@ -25,12 +26,12 @@ def with_translation(
     A module that has a next-state relation anyway only quotes the algorithm.
     """
     located = algorithm_of(node, source)
-    if located is None or written_translation(node, located) or only_quotes(node):
+    if located is None:
+        return elaborate(node)
+    if (written := written_translation(node, located)) or only_quotes(node):
         try:
-            return elaborate(node)
+            return _refuse_captures(elaborate(node), written)
         except DiagnosticError as error:
-            if located is None:
-                raise
             raise DiagnosticError([point_into_algorithm(d, source) for d in error.diagnostics]) from None
     with suppress(DiagnosticError):
         extended = elaborate(replace(node, units=()))
@@ -41,4 +42,20 @@ def with_translation(
     line = located.begin or located.span.line
     at = sum(unit.span.line < line for unit in node.units)
     added = translate(source, located).units
-    return elaborate(replace(node, units=(*node.units[:at], *added, *node.units[at:]), translated=True))
+    module = elaborate(replace(node, units=(*node.units[:at], *added, *node.units[at:]), translated=True))
+    return _refuse_captures(module, added)
+
+
+def _refuse_captures(module: ModuleInfo, translation: Sequence[ast.Unit]) -> ModuleInfo:
+    """Raise DiagnosticError if a bound name in the translation hides another, as SANY does.
+
+    The translator moves text under binders, such as a macro's arguments, and renames variables by their
+    spelling.  That keeps the meaning only if no name has two.
+    """
+    spans = {unit.span for unit in translation}
+    note = "in the translation of an algorithm, it would capture the uses of that name"
+    for own in module.with_nested:
+        for unit, scope in own.scopes:
+            if unit.span in spans and (errors := find_redefinitions(unit, scope)):
+                raise DiagnosticError([replace(errors[0], notes=(note,))])
+    return module

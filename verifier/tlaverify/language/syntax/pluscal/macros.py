@@ -6,14 +6,17 @@ Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum :=
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Final
 
 from tlaverify.kernel.words import plural
 from tlaverify.language.syntax.ast import Span
-from tlaverify.language.syntax.pluscal.capture import HIDDEN, find_captured
 from tlaverify.language.syntax.pluscal.expressions import Expression, expression
 from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 from tlaverify.language.syntax.pluscal.tokens import Token
 from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Macro, Statement, statements_in
+
+HIDDEN: Final = "§"
+"""Marks a name in a called macro, so that the caller's parameter of that name does not capture it."""
 
 
 def expand_macros(algorithm: Algorithm) -> list[tuple[Span, str]]:
@@ -99,21 +102,11 @@ def _called(call: Statement, macros: Mapping[str, Macro], shown: Mapping[str, Ex
     if len(macro.parameters) != len(call.values):
         raise NotPlusCal(f"{call.names[0]} takes {plural(len(macro.parameters), 'argument')}", call.origin)
     given = dict(zip(macro.parameters, call.values, strict=True), **shown)
-    _refuse_capture(call, macro, given)
     found = [_with_arguments(statement, given) for statement in macro.body]
     found[0].label, found[0].label_origin = call.label, call.label_origin
     for statement in statements_in(found):
         statement.called_at = call.origin
     return found
-
-
-def _refuse_capture(call: Statement, macro: Macro, given: Mapping[str, Expression]) -> None:
-    """Raise NotPlusCal if a quantifier of the macro would bind a name in an argument."""
-    for statement in macro.body:
-        if captured := find_captured(statement, given):
-            name = min(captured)
-            message = f"{call.names[0]} binds {name}, which would capture the {name} of the caller"
-            raise NotPlusCal(message, call.origin, "rename one of them, or write the macro's body here")
 
 
 def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> Statement:
@@ -122,8 +115,6 @@ def _with_arguments(statement: Statement, given: Mapping[str, Expression]) -> St
         value.replace(given)
     blocks = [[_with_arguments(inner, given) for inner in block] for block in statement.blocks]
     names = list(statement.names)
-    if statement.kind == "with" and names[0] in given:  # its uses are being hidden, or shown again
-        names[0] = "".join(given[names[0]].words)
     if statement.kind == "assignment":
         for n, name in enumerate(names):
             if name in given:  # the argument may be ``x[i]``
