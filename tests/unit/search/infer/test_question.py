@@ -110,8 +110,8 @@ def test_a_proof_does_not_rest_on_the_users_copy_of_a_library(ask: Ask, fact: st
         "Box",
         "EXTENDS Naturals, FiniteSets",
         "VARIABLE s",
-        "Few == Cardinality(s) < 40",
-        "Spec == s = {} /\\ [][\\E i \\in 1..39 : s' = s \\cup {i}]_s",  # its proof cites the library
+        "Few == Cardinality(s) <= 1",
+        "Spec == s = {} /\\ [][\\E i \\in 1..39 : s' = {i}]_s",  # its proof cites the library
     )
     found = ask("Box.tla", "-p", "Few")
     assert found["exit"] == 11 and why in found["text"]

@@ -12,12 +12,14 @@ from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FI
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import is_large
+from tlaverify.induction.graph.facts.library_facts import list_triggered_facts
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import conjunction
+from tlaverify.kernel.term import conjunction, is_builtin
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.schedule.result import HORIZONS
 
 _ACTION_FACTOR: Final = 1.5
@@ -121,6 +123,8 @@ def instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
 
 
 def encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.ground and cell.builder.can_split(cell.key):  # the row will be split, and its cases try this
+        return
     if not cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=UNTYPED)
 
@@ -130,14 +134,21 @@ def bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, effort=_HORIZONS)
 
 
-def cite_uniqueness(cell: OpenCell) -> Iterator[CellPlan]:
-    formula = cell.builder.graph.rows[cell.key.conjunct].formula
-    if not cell.quorum_facts and eliminate_counting(formula, cell.builder.problem.system.definitions):
+def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    if cell.quorum_facts or not cell.needs_instances:
+        return
+    system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
+    if eliminate_counting(cell.builder.graph.rows[cell.key.conjunct].formula, system.definitions):
         yield replace(cell.plan, facts=(AT_MOST_ONE,), effort=ALL_PASSES_BRIEFLY)
+    for facts in (*list_triggered_facts(terms, system), ()):
+        yield replace(cell.plan, facts=facts, effort=FIRST_PASSES)
 
 
 def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
     builder = cell.builder
+    goal = unfold_head(builder.graph.rows[cell.key.conjunct].formula, builder.problem.system.own)
+    if cell.is_cut_short and is_builtin(goal, "/\\"):  # its quantifiers would stay, and with them the loop
+        return
     counts = builder.sizes.are_counted_in(builder.list_terms(cell.key, cell.plan))
     if (
         cell.ground

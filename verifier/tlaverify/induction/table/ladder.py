@@ -97,14 +97,14 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     Rung("untyped", Depth.BRIEF, attempts.encode_without_types),
     # Theorems about quorums yield new members without end, unless the encoding has a horizon.
     Rung("horizons", Depth.BRIEF, attempts.bound_instances),
-    # A guessed lemma is often false, so it gets the sweep "ground" only now.
-    Rung("ground-lemma", Depth.BRIEF, attempts.write_ground_proof),
     # The first look has left out large numbers.
     Sweep("all-numbers", PremiseSearch.refute_with_all_numbers),
     # Some counterexamples need three elements, or values that only a behaviour builds.
     Sweep("larger-scopes", PremiseSearch.refine_in_larger_scopes),
-    # ``Cardinality(S) <= 1`` needs no finiteness, but its theorem slows down the cells that do without it.
-    Rung("uniqueness", Depth.PATIENT, attempts.cite_uniqueness),
+    # The library's theorems about finiteness and majorities slow down the cells that do not need them.
+    Rung("triggered-facts", Depth.PATIENT, attempts.cite_triggered_facts),
+    # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
+    Rung("ground-lemma", Depth.BRIEF, attempts.write_ground_proof),
     # A solver that ran out of resources may only need more.
     Rung("longer", Depth.PATIENT, attempts.wait_longer),
     # Premises that suffice in small instances may not suffice in all.

@@ -162,7 +162,9 @@ class PremiseSearch:
         patience = self.prover.trials.prover.options.budget * _FIRST_WASTE
         last_proof = get_seconds_spent()
         for key in keys:
-            if key not in self._graph.proved and get_seconds_spent() - last_proof < patience:
+            failure = self._graph.failures.get(key)
+            is_promising = failure is not None and not failure.is_cut_short
+            if is_promising and get_seconds_spent() - last_proof < patience:
                 self._prove(depth, [key])
                 if key in self._graph.proved:
                     last_proof = get_seconds_spent()

@@ -1,4 +1,4 @@
-"""The theorems about sets of one or two elements.  Other counts get ground proofs (ADR 104)."""
+"""Theorems about majorities, and sets of one or two elements.  Counts that change get ground proofs."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tlaverify.induction.problem.fresh_names import pick_unused_name
 
 def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     """Corollaries of FiniteSetTheorems with their proofs, by name. Their variables avoid ``taken``."""
-    s, x, y = (pick_unused_name(name, taken) for name in "Sxy")
+    s, t, u, x, y = (pick_unused_name(name, taken) for name in "STUxy")
     single, two = rf"\A {x}, {y} \in {s} : {x} = {y}", f"Cardinality({s}) = 2"
     pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
 
@@ -41,6 +41,13 @@ def write_corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
             prove_via(
                 rf"{single}, {s} # {{}} PROVE \E {x} : {s} = {{{x}}}", itself, "FS_EmptySet", "FS_Singleton"
             ),
+        ),
+        "SizesOfSubsets": (
+            f"\\A {u} : IsFiniteSet({u}) => \\A {s}, {t} \\in SUBSET {u} :\n"
+            f"  /\\ Cardinality({s}) \\in Nat /\\ Cardinality({u}) \\in Nat\n"
+            f"  /\\ {s} \\subseteq {t} => Cardinality({s}) <= Cardinality({t})\n"
+            rf"  /\ Cardinality({s}) + Cardinality({t}) > Cardinality({u}) => \E {x} \in {s} : {x} \in {t}",
+            ByProof(("FS_MajoritiesIntersect", "FS_Subset", "FS_CardinalityType")),
         ),
         "TwoElements": (
             rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",

@@ -193,6 +193,8 @@ class LawChoice:
             self._describe(members)
             if has_changes:
                 self._state_size("Inhabited", members)
+            if has_changes and not new and not members.scope:  # as in ``IF readers = 1 THEN ...``
+                self._state_size("Single", members)
         is_few = self._breadth >= Breadth.QUORUMS and len(counted) <= _MAX_COMPARED
         for first, second in permutations(counted, 2):
             if not self._may_meet(first, second):

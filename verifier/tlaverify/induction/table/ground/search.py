@@ -40,7 +40,7 @@ _SAME_QUORUM: Final = Tactic(
 _TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
 _ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
 _GENERAL_LAWS: Final = Tactic(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
-_FOR_GUESSES: Final = (*_COUNTING[1:], _GENERAL_LAWS, replace(_TWO_QUORUMS, efforts=_QUICK))
+_FOR_GUESSES: Final = (_COUNTING[1], _GENERAL_LAWS, _COUNTING[2], replace(_TWO_QUORUMS, efforts=_QUICK))
 
 _CHEAP_ROWS: Final = 12
 """With so many conjuncts, an attempt that assumes them all takes about a second."""
