@@ -95,7 +95,9 @@ class OpenCell:
 
 def choose_first_effort(builder: CellBuilder, key: CellKey, depth: Depth) -> Effort:
     """The pass for cardinalities takes five times as long as the plain one, so most cells begin without."""
-    if builder.sizes.concern(key.conjunct) and depth > Depth.PLAIN:
+    if depth is Depth.PLAIN:
+        return replace(FIRST_PASSES, encodings=("typed-def",))
+    if builder.sizes.concern(key.conjunct):
         return FIRST_PASSES
     return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
 

@@ -78,9 +78,12 @@ LADDER: Final[tuple[Rung | Sweep, ...]] = (
     # Induction about ``Cardinality(S) <= 1`` is slow, and another conjunct usually implies it.
     Sweep("counting-rows", PremiseSearch.derive_counting_rows, only_large=True),
     # An argument about quorums follows a chain of messages, whose numbers no trigger matches.
-    Sweep("ground-matching", PremiseSearch.keep_quantifiers),
+    Sweep("ground-matching", PremiseSearch.keep_quantifiers_in_first_rows),
     # The conjuncts that are proved for an action by now may be assumed after it.
     Sweep("next-state", PremiseSearch.assume_next_state),
+    # A later row may need an argument of its own, and may then help those after it.
+    Sweep("ground-matching-again", PremiseSearch.keep_quantifiers),
+    Sweep("next-state-again", PremiseSearch.assume_next_state),
     # A cell that holds for the constants is probably true, and a large table has slow scopes.
     Sweep("cores-again", PremiseSearch.prove_from_cores, only_large=True),
     # A consequence of an open cell may be false, or have a proof of its own.

@@ -11,7 +11,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import chain
+from itertools import chain, takewhile
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.induction.engine.effort import FIRST_PASSES
@@ -252,14 +252,30 @@ class PremiseSearch:
     def keep_quantifiers(self) -> None:
         self._try_ground(self._ground.keep_quantifiers)
 
+    def keep_quantifiers_in_first_rows(self) -> None:
+        """Leave out the cells that assume an earlier row which is open for the same action."""
+        keys = self.list_open()
+
+        def is_first(key: CellKey) -> bool:
+            earlier = takewhile(lambda name: name != key.conjunct, self._graph.plans[key].premises)
+            return all(CellKey(name, key.column) not in keys for name in earlier)
+
+        self._try_ground(self._ground.keep_quantifiers, is_first)
+
     def assume_next_state(self) -> None:
         self._try_ground(self._ground.assume_next_state)
 
-    def _try_ground(self, suggest: Callable[[CellKey], Iterable[CellPlan]]) -> None:
+    def _try_ground(
+        self,
+        suggest: Callable[[CellKey], Iterable[CellPlan]],
+        is_due: Callable[[CellKey], bool] = lambda _: True,
+    ) -> None:
         """Begin with the cells that have few premises, and stop after a series of failures."""
         self._skip_answered()
         failures, limit = 0, _MAX_GROUND_FAILURES * self.prover.trials.prover.options.budget
-        for key in sorted(self.list_open(), key=lambda key: len(self._graph.plans[key].premises)):
+        for key in sorted(
+            filter(is_due, self.list_open()), key=lambda key: len(self._graph.plans[key].premises)
+        ):
             if self.fixed.refuted or failures >= limit:
                 return
             self._try_in_turn(suggest, [key])
