@@ -70,15 +70,22 @@ def _shifted(e: Expr, index: Expr) -> Expr:
 def _split_domain(e: Expr, index: Expr) -> Expr | None:
     """Apply the third equivalence if a guard ``index \\in DOMAIN s`` or ``index <= n`` contains an IF."""
     for guard in _guards(e.op, *e.args):
-        in_domain = guard.name == "in!" and guard.args[1].name == "dom!"
-        if guard.args[:1] != (index,) or not (in_domain or guard.op is smt.LE):
-            continue
-        limit = guard.args[1]
-        test = next((t.args[0] for t in _terms(limit) if t.op is smt.ITE), None)
+        test = _find_test(guard, index)
         if test is not None and test.free <= e.free:
             cases = (_guarded(e, _decided(e.args[0], {test: value})) for value in (TRUE, FALSE))
             return smt.ite(test, *cases)
     return None
+
+
+def _find_test(guard: Expr, index: Expr) -> Expr | None:
+    """The condition of an IF that decides about the limit of the index."""
+    if guard.op is smt.ITE:  # the encoder has moved the comparison into the branches
+        limits = (t for branch in guard.args[1:] for t in _terms(branch, index) if t.op is smt.LE)
+        return guard.args[0] if any(limit.args[0] == index for limit in limits) else None
+    in_domain = guard.name == "in!" and guard.args[1].name == "dom!"
+    if guard.args[:1] != (index,) or not (in_domain or guard.op is smt.LE):
+        return None
+    return next((t.args[0] for t in _terms(guard.args[1]) if t.op is smt.ITE), None)
 
 
 def _guarded(e: Expr, body: Expr) -> Expr:

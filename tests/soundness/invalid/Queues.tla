@@ -28,4 +28,9 @@ THEOREM Qu11 == ASSUME NEW q, Typed(q), NEW a \in P, NEW b \in P, NEW m, q[a][b]
 THEOREM Qu12 == ASSUME NEW q \in [P -> Seq(M)], NEW a \in P, NEW b \in P, NEW m, q[a] # <<>>,
                        \E i \in 1..Len(q[b]) : q[b][i] = m
                 PROVE LET r == [q EXCEPT ![a] = Tail(@)] IN \E i \in 1..Len(r[b]) : r[b][i] = m OBVIOUS
+\* either branch of the IF may lose the element
+THEOREM Qu13 == ASSUME NEW s \in Seq(M), NEW m, NEW c, \E i \in 1..Len(s) : s[i] = m
+                PROVE LET r == IF c THEN Tail(s) ELSE s IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
+THEOREM Qu14 == ASSUME NEW s \in Seq(M), NEW m, NEW c, \E i \in 1..Len(s) : s[i] = m
+                PROVE LET r == IF c THEN s ELSE Tail(s) IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
 ====

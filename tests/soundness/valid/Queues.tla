@@ -18,4 +18,6 @@ THEOREM Qu06 == ASSUME NEW q, Typed(q), NEW a \in P, NEW b \in P, NEW m, q[a][b]
 THEOREM Qu07 == ASSUME NEW q \in [P -> Seq(M)], NEW a \in P, NEW b \in P, NEW m, q[a] # <<>>, m # Head(q[a]),
                        \E i \in 1..Len(q[b]) : q[b][i] = m
                 PROVE LET r == [q EXCEPT ![a] = Tail(@)] IN \E i \in 1..Len(r[b]) : r[b][i] = m OBVIOUS
+THEOREM Qu08 == ASSUME NEW s \in Seq(M), NEW m, NEW c, \E i \in 1..Len(s) : s[i] = m, m # s[1]
+                PROVE LET r == IF c THEN Tail(s) ELSE s IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
 ====

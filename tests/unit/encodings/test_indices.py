@@ -43,7 +43,9 @@ def formula(rng: Random, depth: int, tests: list[Expr]) -> Expr:
             n = rng.choice((smt.app("n", (), INT), smt.integer(1), i, j, smt.app("len", (u,), INT)))
             n = rng.choice((n, n, smt.ite(formula(rng, 0, []), n, smt.integer(2))))
             last = smt.add(n, smt.integer(rng.choice((1, 1, 1, 2))))
-            guards += [smt.le(smt.integer(0), x), smt.le(x, smt.integer(3)), smt.le(x, last)]
+            limit = smt.le(x, last)
+            limit = rng.choice((limit, limit, smt.ite(formula(rng, 0, []), limit, smt.le(x, n))))
+            guards += [smt.le(smt.integer(0), x), smt.le(x, smt.integer(3)), limit]
             tests.append(smt.le(x, n))
         else:
             tests.append(formula(rng, rng.choice((0, 0, depth - 1)), []))
