@@ -115,7 +115,7 @@ def find_needed_assumptions(
 ) -> list[Term]:
     """Those of the assumptions without which this effort does not prove the obligation.
 
-    likely  those that other steps have needed.
+    likely  those that other steps have needed.  They are tested as a whole, and not one by one.
     """
     leaf = _Assumptions(obligation, effort, assumptions, likely)
 
@@ -140,7 +140,7 @@ class _Assumptions(ShrinkingLeaf[Term]):
     def propose_removals(self) -> Iterator[list[Term]]:
         if others := [formula for formula in self.kept if formula not in self._likely]:
             yield others
-        yield from bisect(self.kept, lambda: self.kept)
+        yield from bisect([f for f in self.kept if f not in self._likely], lambda: self.kept)
 
     def without(self, citations: Collection[Term]) -> Obligation:
         hypotheses = tuple(h for h in self.obligation.hypotheses if h.statement not in citations)
