@@ -137,6 +137,14 @@ def test_the_cache_learns_what_is_proved_again_and_again(tmp_path: Path) -> None
     ]  # fmt: skip
 
 
+def test_steps_with_the_same_statement_are_no_edits_of_each_other(tmp_path: Path) -> None:
+    """A hint hides the cost of its proof, so the search for a contradiction would get its whole budget."""
+    texts = (MODULE.replace("length <= Size", f"length <= Size + {n}", 1) for n in range(4))
+    steps = [replace(obligations(tmp_path, text)[0], id=f"Queue!T{n}/goal") for n, text in enumerate(texts)]
+    found = run(steps, Options(jobs=1, hints=True), cache=SqliteCache(tmp_path / "cache")).results
+    assert [passes(result) for result in found] == 4 * [{"typed"}]
+
+
 LATE = r"""---- MODULE Queue ----
 EXTENDS Integers
 Divides(a, b) == \E k \in Nat : b = a * k

@@ -40,7 +40,7 @@ _KNOWN: Final = re.compile(r"= ([\w-]+)")
 _NOTHING: Final = "."
 _WHOLE: Final = "?"
 _CHANGED: Final = "?"
-"""Appended to a cached hint once for each later unhinted proof under changed definitions."""
+"""Stored once for each unhinted proof of a step under changed definitions."""
 _MAX_FILE_BYTES: Final = 20_000_000
 """The largest file that is read, in bytes."""
 
@@ -69,8 +69,18 @@ class _Keys:
 
     @cached_property
     def noted(self) -> str:
-        """The cached hint with its marks, as it was before this proof."""
+        """The cached hint, as it was before this proof."""
         return "" if self._cache is None else self._cache.get_hint(self.statement)
+
+    @property
+    def step(self) -> str:
+        """Other steps may have the same statement and other definitions.  That is no edit of this one."""
+        return f"{self.statement} {self.obligation.id}"
+
+    @cached_property
+    def changes(self) -> str:
+        """The marks of the step since it last got a hint."""
+        return "" if self._cache is None else self._cache.get_hint(self.step)
 
 
 class Hints:
@@ -88,7 +98,7 @@ class Hints:
     def find(self, obligation: Obligation) -> Hint | None:
         """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
         key = self._keys(obligation).statement
-        cached = self._keys(obligation).noted.rstrip(_CHANGED)
+        cached = self._keys(obligation).noted
         own = parse_hints(f"{key} {cached}") if cached else {}
         files = (file.hints for file in self._files(obligation))
         found = (hints.get(key) for hints in chain((own,), files))
@@ -103,17 +113,18 @@ class Hints:
         """Store the hint in the cache."""
         if self.cache is not None:
             self.cache.put_hint(self._keys(obligation).statement, _format_hint(hint))
+            self.cache.put_hint(self._keys(obligation).step, "")
 
     def keep_whole(self, obligation: Obligation) -> None:
         """Record in the cache that unhinted queries proved the obligation under these definitions."""
         if self.cache is None:
             return
         keys = self._keys(obligation)
-        if keys.noted and self.whole(obligation):
+        if (keys.changes or keys.noted) and self.whole(obligation):
             return
         self.cache.put_hint(keys.form, _WHOLE)
         if not self.worth_learning(obligation):
-            self.cache.put_hint(keys.statement, keys.noted + _CHANGED)
+            self.cache.put_hint(keys.step, keys.changes + _CHANGED)
 
     def whole(self, obligation: Obligation) -> bool:
         """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
@@ -121,7 +132,7 @@ class Hints:
 
     def worth_learning(self, obligation: Obligation) -> bool:
         """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
-        return self._keys(obligation).noted.endswith(2 * _CHANGED)
+        return self._keys(obligation).changes == 2 * _CHANGED
 
     def _keys(self, obligation: Obligation) -> _Keys:
         if self._latest is None or self._latest.obligation is not obligation:
