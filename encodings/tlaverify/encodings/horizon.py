@@ -34,8 +34,9 @@ def within_horizon(hypotheses: Sequence[Term], wide: bool = False) -> list[Fact]
           ``Quorums(config[s])``, the others stay bound.  So one fact can apply to the witness of another.
     """
     members: dict[Term, list[tuple[Term, Fact]]] = {}
+    closed = {domain for h in hypotheses for domain in _list_closed_sets(h)}
     for h in hypotheses:
-        if is_builtin(h, "\\in") and _is_constant(h.args[0]) and _is_sort(h.args[1]):
+        if is_builtin(h, "\\in") and _is_constant(h.args[0]) and (_is_sort(h.args[1]) or h.args[1] in closed):
             members.setdefault(h.args[1], []).append((h.args[0], rules.assume(h)))
     out: list[Fact] = []
     for fact in map(rules.assume, hypotheses):
@@ -56,6 +57,16 @@ def _is_sort(domain: Term) -> bool:
     Facts about other sets, such as subsets or messages, are needed for more terms than the constants.
     """
     return not any(s.kind is Kind.VARIABLE or s.name == "SUBSET" for s in symbols_in(domain))
+
+
+def _list_closed_sets(term: Term) -> Iterator[Term | None]:
+    r"""The set S of ``\A x \in S : \E y \in S : P``.  No premise stops such a fact from making new terms."""
+    domains: list[Term | None] = []
+    while isinstance(term, Bind) and term.binder is Binder.FORALL:
+        domains += (bound.domain for bound in term.bounds)
+        term = term.body
+    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        yield from (bound.domain for bound in term.bounds if bound.domain in domains)
 
 
 def _in_ranges(term: Term) -> set[Symbol]:

@@ -70,16 +70,17 @@ def _shifted(e: Expr, index: Expr) -> Expr:
 def _split_domain(e: Expr, index: Expr) -> Expr | None:
     """Apply the third equivalence if a guard ``index \\in DOMAIN s`` or ``index <= n`` contains an IF."""
     for guard in _guards(e.op, *e.args):
-        test = _find_test(guard, index)
+        test = _find_test(guard, index, e.op)
         if test is not None and test.free <= e.free:
             cases = (_guarded(e, _decided(e.args[0], {test: value})) for value in (TRUE, FALSE))
             return smt.ite(test, *cases)
     return None
 
 
-def _find_test(guard: Expr, index: Expr) -> Expr | None:
+def _find_test(guard: Expr, index: Expr, quantifier: smt.Op) -> Expr | None:
     """The condition of an IF that decides about the limit of the index."""
-    if guard.op is smt.ITE:  # the encoder has moved the comparison into the branches
+    # The encoder may have moved the comparison into the branches.  Only a witness is worth that split.
+    if guard.op is smt.ITE and quantifier is smt.EXISTS:
         limits = (t for branch in guard.args[1:] for t in _terms(branch, index) if t.op is smt.LE)
         return guard.args[0] if any(limit.args[0] == index for limit in limits) else None
     in_domain = guard.name == "in!" and guard.args[1].name == "dom!"

@@ -29,4 +29,10 @@ THEOREM Hz10 == ASSUME NEW a \in S, NEW f, \A s \in S : \E n \in f[s] : R(s, n),
 \* it does not trade places with the variable that selects the range
 THEOREM Hz11 == ASSUME NEW a \in S, NEW b \in T, NEW f, \A t \in T, s \in S : \E n \in f[s] : R(t, n)
   PROVE \E n \in f[b] : R(a, n) OBVIOUS
+\* a variable that is closed under a fact counts as a sort, but only for its own elements
+THEOREM Hz12 == ASSUME NEW a \in S, NEW b \in v, \A s \in v : \E n \in v : R(s, n) PROVE \E n \in v : R(a, n) OBVIOUS
+THEOREM Hz13 == ASSUME NEW b \in v, \A s \in v : \E n \in v : R(s, n) PROVE \E n \in v' : R(b, n) OBVIOUS
+THEOREM Hz14 == ASSUME NEW b \in v', \A s \in v : \E n \in v : R(s, n) PROVE \E n \in v : R(b, n) OBVIOUS
+THEOREM Hz15 == ASSUME NEW b \in v, \A s \in v : \E n \in v : R(s, n) PROVE R(b, b) OBVIOUS
+THEOREM Hz16 == ASSUME NEW b \in v, \A t \in T, s \in v : \E n \in v : R(s, n) PROVE \E n \in v : R(b, n) OBVIOUS
 ====

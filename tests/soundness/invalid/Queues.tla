@@ -33,4 +33,12 @@ THEOREM Qu13 == ASSUME NEW s \in Seq(M), NEW m, NEW c, \E i \in 1..Len(s) : s[i]
                 PROVE LET r == IF c THEN Tail(s) ELSE s IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
 THEOREM Qu14 == ASSUME NEW s \in Seq(M), NEW m, NEW c, \E i \in 1..Len(s) : s[i] = m
                 PROVE LET r == IF c THEN s ELSE Tail(s) IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
+\* only one branch has the new element
+THEOREM Qu15 == ASSUME NEW s \in Seq(M), NEW m, NEW c
+                PROVE LET r == IF c THEN Append(s, m) ELSE s IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
+THEOREM Qu16 == ASSUME NEW s \in Seq(M), NEW m, NEW c, c
+                PROVE LET r == IF c THEN s ELSE Append(s, m) IN \E i \in 1..Len(r) : r[i] = m OBVIOUS
+\* the test of the IF reads the index
+THEOREM Qu17 == ASSUME NEW s \in Seq(M), NEW m, \E i \in 1..Len(s) : s[i] = m
+                PROVE \E i \in Nat : (IF i = 1 THEN i <= 0 ELSE i <= Len(s)) /\ i > 0 /\ s[i] = m OBVIOUS
 ====
