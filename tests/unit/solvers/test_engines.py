@@ -88,6 +88,22 @@ def test_budget_is_counted_in_resources_and_repeats(engine: Engine) -> None:
     assert (again.answer, again.reason, again.resources) == (first.answer, first.reason, first.resources)
 
 
+@pytest.mark.parametrize(
+    ("fact", "count", "cause"),
+    [
+        ("(p x y)", 100, Cause.INCOMPLETE),
+        ("(and (q (next (* 2 x))) (q (next (+ (* 2 x) 1))))", 1, Cause.BUDGET),
+    ],
+    ids=["ten thousand pairs", "a matching loop"],
+)
+def test_only_a_loop_ends_at_the_limit_on_instances(fact: str, count: int, cause: Cause) -> None:
+    text = f"""(declare-fun p (Int Int) Bool)(declare-fun q (Int) Bool)(declare-fun next (Int) Int)
+        (assert (forall ((x Int) (y Int)) (! (=> (and (q x) (q y)) {fact}) :pattern ((q x) (q y)))))"""
+    text += "".join(f"(assert (q {n}))" for n in range(count))
+    request = Request(text, budget=2_500_000, options=(("smt.auto_config", False), ("smt.mbqi", False)))
+    assert make_engine(load_driver("z3")).ask(request).cause is cause
+
+
 def test_nothing_of_a_query_is_left_for_the_next(engine: Engine) -> None:
     """Z3's set-option writes global parameters: a budget once set would limit the queries after it."""
     before = engine.ask(Request(DIVERGES, budget=100_000))

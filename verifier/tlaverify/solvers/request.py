@@ -47,7 +47,7 @@ def request_key(request: Request, driver: Driver, version: str) -> str:
     what a text means for the obligation is decided again each time, from the query (``kernel.exact``).
     """
     parts = [
-        2,
+        3,
         text_digest(request.text),
         driver.name,
         driver.engine,

@@ -21,6 +21,11 @@ from tlaverify.solvers.request import (
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
 _RLIMIT = re.compile(r"\(:rlimit\s+(\d+)\)")
+_STATISTIC = re.compile(r":([\w-]+)\s+(\d+)")
+_LEAST_INSTANCES: Final = 5_000
+"""The quantifier instances that even a short query may make.  They take about a tenth of a second."""
+_LOOP_GENERATION: Final = 8
+"""Proofs with many instances, as for a transitive relation, are about half as deep."""
 _QUERIES_PER_CONTEXT: Final = 20
 """The number of queries that share a context: with more, the context grows, and the queries get slower."""
 _LOGIC: Final = "(set-logic ALL)"
@@ -69,17 +74,39 @@ class Z3Engine:
         if request.shared:
             return self._outcome_shared(request, started)
         self._end_sharing()  # the options of another query would change those of the shared context
+        return self._outcome_alone(request, started, self._limit_instances(request))
+
+    def _limit_instances(self, request: Request) -> int:
+        """One quantifier instance for each character and nominal second; 0 for no limit."""
+        seconds = max(1, request.budget // self._driver.units(1.0))
+        return min(seconds * max(_LEAST_INSTANCES, len(request.text)), 2**31) if request.budget else 0
+
+    def _outcome_alone(self, request: Request, started: float, limit: int) -> Outcome:
+        """A query that reaches ``limit`` instances has spent its budget if they are deep, or starts again.
+
+        In a matching loop, Z3 takes up to six times as long as it counts.
+        """
         self._library.forget_options(request.memory)
         context: Z3Context | None = None
         try:
             context = self._library.open()
-            context.execute_silently(self._prefix(request))
-            return self._ask(context, request, started, request.text)
+            option = f"(set-option :smt.qi.max_instances {limit})\n" if limit else ""
+            context.execute_silently(option + self._prefix(request))
+            outcome = self._ask(context, request, started, request.text)
+            if not limit or outcome.answer is not Answer.UNKNOWN or outcome.cause is Cause.BUDGET:
+                return outcome
+            statistics = dict(_STATISTIC.findall(context.execute("(get-info :all-statistics)")))
         except Refused as problem_:
             return self._refusal(str(problem_), time.perf_counter() - started)
         finally:
             if context is not None:
                 context.close()
+        if int(statistics.get("quant-instantiations", 0)) < limit:
+            return outcome
+        if int(statistics.get("max-generation", 0)) < _LOOP_GENERATION:
+            return self._outcome_alone(request, started, 0)
+        reason = reason_text(Cause.BUDGET, "")
+        return replace(outcome, cause=Cause.BUDGET, reason=reason, resources=request.budget)
 
     def _outcome_shared(self, request: Request, started: float) -> Outcome:
         """The outcome of a query whose declarations and assertions are removed again after the answer."""
