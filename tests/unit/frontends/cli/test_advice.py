@@ -116,6 +116,17 @@ def test_many_steps_get_their_hints_before_their_verdicts(loaded: str, tmp_path:
         assert f"hint: Many!T{n} is proved with this cited too, add: DEF D{n}" in done.stdout
 
 
+def test_a_lemma_is_suggested_although_many_steps_come_before(loaded: str, tmp_path: Path) -> None:
+    steps = "".join(f"<1>{n}. {n} = {n} OBVIOUS\n" for n in range(1, 16))
+    text = f"B == 1\nA == B\nLEMMA One == A = 1 BY DEF A, B\nTHEOREM T == A = 1\n{steps}<1> QED OBVIOUS"
+    (tmp_path / "Long.tla").write_text(f"---- MODULE Long ----\n{text}\n====\n", encoding="utf-8")
+    done = subprocess.run(
+        [loaded, "check", "Long.tla", "--no-cache", "--jobs", "1"],
+        cwd=tmp_path, capture_output=True, text=True, timeout=300, check=False,
+    )  # fmt: skip
+    assert done.returncode == 11 and "is proved with this cited too, add: One" in done.stdout
+
+
 def test_a_suggested_step_may_cite_a_theorem(loaded: str, tmp_path: Path) -> None:
     steps = "<1>1. <<A>> = <<B>> BY Same\n<1>2. B = A OBVIOUS\n<1> QED BY <1>2"
     text = f"A == 1\nB == 1\nLEMMA Same == A = B BY DEF A, B\nTHEOREM T == B = A\n{steps}"

@@ -25,6 +25,7 @@ from tlaverify.explain.counterexample.finite_search import Counterexample, inter
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Kind, Symbol, Term
+from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
 from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.replace import terms_of
@@ -43,6 +44,7 @@ QUICK: Final = Options(portfolio="probe")
 _MAX_CANDIDATES: Final = 60
 """Candidates are tried with the prover, so only the most relevant ones are."""
 _CHUNK: Final = 12
+_CLOSEST_LEMMAS: Final = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,9 +160,13 @@ def first_hints(
     for obligation in obligations:
         near, _, reached = definitions_around(obligation)
         own: list[Addition] = [*obligation.unused_assumptions]
-        few = _CHUNK // 2
-        facts = _facts(obligation, reached)[: _CHUNK - min(few, len(near))]
-        others = _by_name([*near[:few], *(f for f in facts if f not in own)])
+        facts = [f for f in _facts(obligation, reached) if f not in own]
+        # In a long proof, the earlier steps alone would take all places.
+        facts = [*dict.fromkeys([*facts[:2], *_select_closest_lemmas(obligation.goal, facts), *facts])]
+        # A definition of the library, such as Cardinality, is costly and seldom what a step lacks.
+        library = [s for s in near[: _CHUNK // 2] if s.scope in library_modules()]
+        first: list[Addition] = [*(s for s in near[: _CHUNK // 2] if s not in library), *facts]
+        others = _by_name([*first[: _CHUNK - len(library)], *library])
         tries += [(obligation, lot) for lot in [*_own_assumption_groups(obligation, own), *others][:most]]
     out: dict[str, MissingCitations] = {}
     for obligation, lot in tries:
@@ -174,6 +180,20 @@ def first_hints(
             if not _select_excluded_facts(problems):
                 out[obligation.id] = _name_citations(enough, problems, obligation)
     return out
+
+
+def _select_closest_lemmas(goal: Term, facts: Sequence[Hypothesis]) -> list[Hypothesis]:
+    """The theorems whose operators are most like those of the goal (Jaccard index)."""
+
+    def list_operators(terms: Iterable[Term]) -> set[Symbol]:
+        return {symbol for term in terms for symbol in symbols_in(term) if symbol.kind is Kind.DEFINED}
+
+    wanted, likeness = list_operators([goal]), {}
+    for fact in facts:
+        own = list_operators(terms_of([fact.statement]))
+        if own & wanted and not fact.name.startswith("<") and not fact.is_assumption:
+            likeness[fact] = len(own & wanted) / len(own | wanted)
+    return sorted(likeness, key=likeness.__getitem__, reverse=True)[:_CLOSEST_LEMMAS]
 
 
 def _own_assumption_groups(obligation: Obligation, own: list[Addition]) -> list[list[Addition]]:
