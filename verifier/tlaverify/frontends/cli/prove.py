@@ -62,7 +62,8 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     if outcomes is not None:
         outcomes.checkpoint()
     console.diagnostics(result.diagnostics[len(project.diagnostics) :])
-    asked = {*(proof.step for proof in result.proofs), *result.unsought}
+    sought = [proof.step for proof in result.proofs]  # two modules may have one name
+    asked = [*sought, *(step for step in result.unsought if step not in sought)]
     console.text(f"{sum(proof.proved for proof in result.proofs)} of {len(asked)} theorems proved")
     return reply(prove_document(result)) if console.machine else prove_exit(result)
 
