@@ -115,7 +115,7 @@ def find_needed_assumptions(
 ) -> list[Term]:
     """Those of the assumptions without which this effort does not prove the obligation.
 
-    likely  those that other steps have needed.  They are tested as a whole, and not one by one.
+    likely  those that other steps have needed.  Of these, only the switches are tested again.
     """
     leaf = _Assumptions(obligation, effort, assumptions, likely)
 

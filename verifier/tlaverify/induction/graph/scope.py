@@ -46,6 +46,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unread import is_unit_test
 
 AT_MOST_ONE: Final = "AtMostOneElement"
 _AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)
@@ -74,8 +75,10 @@ class ProofScope:
         self.outline: Final = Outline(name, extends, self._write_system())
         self.optional: Final[dict[Term, str]] = {}
         self._outsiders: Final = dict(self._find_outsiders())
+        self._tests: Final = {f for f in system.assumed if is_unit_test(f, system, self._formulas)}
         self._assumed: Final = [*self._add_assumptions(), *self._add_outsiders(), *self._add_selections()]
-        predicates = self.name_symbols(_list_named_conjuncts(system.assumed, system))
+        assumed = (formula for formula in system.assumed if formula not in self._tests)
+        predicates = self.name_symbols(_list_named_conjuncts(assumed, system))
         self._assumed_predicates: Final = [
             n for n in predicates if n.partition("!")[0] in system.module.exports
         ]
@@ -168,6 +171,8 @@ class ProofScope:
         citable, units = [], self.outline.assumptions
         for hypothesis in (fact.hypothesis for fact in self._system.assumptions):
             formula, origin = hypothesis.statement, self._problem.additions.assumed.get(hypothesis.name)
+            if origin is None and formula in self._tests:
+                continue
             if _IDENTIFIER.match(hypothesis.name) and origin is None:
                 citable.append(hypothesis.name)
             elif isinstance(formula, Term) and formula not in self.optional:

@@ -18,13 +18,14 @@ from dataclasses import replace
 from typing import Final, TypeVar
 
 from tlaverify.kernel.binders import exists, open_bind
-from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
+from tlaverify.kernel.mentions import mentions_next, reached, reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
+    Kind,
     Let,
     Level,
     Symbol,
@@ -205,3 +206,17 @@ class _Slicer(_Eraser):
         """Whether the action primes anything but the dropped variables."""
         terms = (t for whole in reached([action], self._definitions) for t in subterms(whole))
         return any(is_builtin(t, "'") and t not in self._primed for t in terms)
+
+
+def is_unit_test(assumption: Term, system: TransitionSystem, texts: Sequence[Term]) -> bool:
+    """Whether an ASSUME only computes values that the texts do not use, like ``Sort(<<2, 1>>) = <<1, 2>>``.
+
+    One with a quantifier may serve as a lemma.
+    """
+    if any(symbol.kind is Kind.CONSTANT for symbol in symbols_in(assumption, system.definitions)):
+        return False
+    parts = [term for part in all_conjuncts(assumption, system.own) for term in subterms(part)]
+    if any(isinstance(term, Bind) for term in parts):
+        return False
+    calls = {term for term in parts if isinstance(term, Apply) and term.op in system.own}
+    return bool(calls) and calls.isdisjoint(reached_subterms(texts, system.own))
