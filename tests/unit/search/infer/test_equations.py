@@ -5,13 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from named_problems import read_problem
 
 from tlaverify.frontends.cli.start import run
-from tlaverify.language.semantics.load import load_module
-from tlaverify.language.semantics.printing import show
-from tlaverify.search.infer.learn.strategy import STRATEGIES
-from tlaverify.search.infer.learn.synthesis import Synthesis
 
 pytestmark = pytest.mark.slow
 
@@ -56,14 +51,6 @@ NoGain == ones <= Total
 """
 
 
-def test_an_equation_may_have_factors(tmp_path: Path) -> None:
-    (tmp_path / "Change.tla").write_text(CHANGE, encoding="utf-8")
-    synthesis = Synthesis(
-        read_problem(load_module(tmp_path / "Change.tla").main, "NoGain"), STRATEGIES["general"]
-    )
-    assert "ones + 2 * twos = Total" in {show(a.term) for a in synthesis.state.grammar.table.atoms}
-
-
 CREDITS = r"""---- MODULE Credits ----
 EXTENDS Naturals
 CONSTANT Window
@@ -82,8 +69,14 @@ NoGain == read <= sent
 """
 
 
-def test_the_short_difference_of_two_long_equations_is_an_atom(tmp_path: Path) -> None:
-    (tmp_path / "Credits.tla").write_text(CREDITS, encoding="utf-8")
-    problem = read_problem(load_module(tmp_path / "Credits.tla").main, "NoGain")
-    atoms = Synthesis(problem, STRATEGIES["general"]).state.grammar.table.atoms
-    assert "read + wire + held = sent" in {show(a.term) for a in atoms}
+@pytest.mark.parametrize(
+    ("name", "text", "equation"),
+    [("Change", CHANGE, "ones + 2 * twos = Total"), ("Credits", CREDITS, "read + wire + held = sent")],
+    ids=["with factors", "the short difference of two long ones"],
+)
+def test_an_equation_is_the_lemma(
+    name: str, text: str, equation: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / f"{name}.tla").write_text(text, encoding="utf-8")
+    assert run(["infer", str(tmp_path / f"{name}.tla"), "-p", "NoGain", "--verbose", "--jobs", "1"]) == 0
+    assert equation in capsys.readouterr().out

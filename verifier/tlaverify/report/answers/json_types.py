@@ -69,7 +69,6 @@ class ProofJson:
     text: str
     obligations: int
     unproved: Sequence[UnprovedJson]
-    missing: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -339,7 +338,6 @@ def _describe_proof(found: Synthesised) -> ProofJson:
         unproved=[
             _describe_unproved(r, checked.find_statement(r) or _flat(goals[r.id])) for r in checked.unproved
         ],
-        missing=found.apart.describe() if found.apart else "",
     )
 
 

@@ -158,8 +158,6 @@ def _proof_lines(
         elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
             yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
     yield ""
-    if found.apart is not None:
-        yield from textwrap.wrap(f"the first of these states: {found.apart.describe()}", width)
 
 
 def proved_sentence(name: str, found: Synthesised, fixed_sizes: Sequence[str]) -> str:

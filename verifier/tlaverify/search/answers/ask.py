@@ -173,10 +173,6 @@ class InvariantSearch:
         system, additions = self.context.open_system(self.context.assumptions)
         return ModelGraph(system, (*system.assumed, *additions.extends))
 
-    @property
-    def has_walked_unusual_constants(self) -> bool:
-        return any(shared.unusual is not None for shared in self._shared.values())
-
     def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions and the explored states of the TLC model."""
         return replace(self.context.make_problem(goal, from_model), model=self._model_states)

@@ -79,8 +79,10 @@ _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 4.0
 """For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
+_SECONDS_AFTER_PROOFS: Final = 1.0
+"""If all checks are proved, only an undefined value is left to find."""
 _SECONDS_BEFORE_PASSING: Final = 10.0
-"""A run that may pass explores longer, because a proof says nothing about undefined values."""
+"""Such a value may lie deep.  But only in a narrow model do these seconds add more than a few steps."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
 _FEW_CHECKS: Final = 4
@@ -268,12 +270,16 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
+        seconds = _NAMED_SECONDS if only_named else _EAGER_SECONDS
+        is_proved = all(check in self._proofs for check in self._checks if check.formula is not None)
+        seconds = _SECONDS_AFTER_PROOFS if is_proved and self._proofs else seconds
+        self._explore(self._max_states, self._stretch(seconds))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
             self._warn(self._search.context.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
-        if may_pass and not only_named:
+        checker = self._exploration and self._exploration.checker
+        if may_pass and not only_named and checker and checker.is_narrow:
             self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
@@ -465,6 +471,8 @@ class _Session:
 
     def _narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
+        if not checks or self._search.context.assumes_switches:  # in a large system, each takes seconds
+            return
         budget = self._options.budget
 
         def attempt_with(check: Check, assumed: tuple[Term, ...]) -> ProofAttempt:
@@ -479,21 +487,15 @@ class _Session:
             )
 
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order, refute_in_other_order
+            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order
 
             coverage, failed = self._get_finding(check).coverage, self._attempts[check]
             with_values = bool(coverage.constraints) or not coverage.complete
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
-                # Each instance of a large model takes seconds, and many goals have walked such instances.
-                is_covered = (
-                    self._search.context.assumes_switches and self._search.has_walked_unusual_constants
-                )
-                if failed.violation is None and (failed.temporal or (failed.problem and not is_covered)):
-                    failed = refute_in_other_order(self._search, check, failed, budget)
                 if failed.violation is not None:
                     self._record(check, offer_order(self._search, failed, again, budget))
-                elif check.kind is CheckKind.INVARIANT and not self._search.context.assumes_switches:
+                elif check.kind is CheckKind.INVARIANT:
                     self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
@@ -566,6 +568,8 @@ class _Session:
 
     def _await_exploration(self, check: Check, refuted: ProofAttempt) -> None:
         """A violation in the user's own model would be a better answer than one with other constants."""
+        if self._get_finding(check).status is Status.TRUE_IN_ALL:
+            return
         if not self._is_about_other_behaviours(check):
             self._attempts[check] = refuted  # Ctrl-C must not lose it
         try:

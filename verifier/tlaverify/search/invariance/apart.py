@@ -7,26 +7,13 @@ from dataclasses import dataclass
 from itertools import combinations
 from typing import Final
 
-from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.show import explicit
 from tlaverify.models.evaluate.values import Value
-from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems.system import TransitionSystem
 
 _MAX_VARIABLES: Final = 3
 """All sets of up to so many variables are tried, and a hint about more would not help a reader."""
-_MAX_STATES: Final = 2_000
-"""These states only improve a hint, so the exploration stays short."""
-_NUMBERS: Final = (1, 2, 3)
-"""Three values of a numeric constant show how the state depends on it."""
-_KINDS: Final = (
-    (int, "such as an equation relating them"),
-    (tuple, "for example, their lengths, or that one is a prefix of the other"),
-    (frozenset, "for example, their sizes"),
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,10 +36,7 @@ class Apart:
         joined = enumerated(names)
         if not names[1:]:
             return f"no {listed} has this value of {joined}: try a hint about it"
-        values = self.values.values()
-        kind = next((word for type_, word in _KINDS if all(isinstance(v, type_) for v in values)), "")
-        said = f"no {listed} has these values of {joined} together: try a hint that relates them"
-        return f"{said} ({kind})" if kind else said
+        return f"no {listed} has these values of {joined} together: try a hint that relates them"
 
 
 def tell_apart(
@@ -67,29 +51,3 @@ def tell_apart(
                 variables = list(state)
                 return Apart({variables[i]: state[variables[i]] for i in places}, complete)
     return Apart({} if own in rows else dict(state), complete)
-
-
-def tell_apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apart | None:
-    """Distinguish the state of a counterexample to induction from the reachable states.
-
-    Constants that are numbers count as variables of the state, because the missing predicate may mention
-    them.  None if the states cannot be explored.
-    """
-    given = {c: found.constants[c] for c in system.constants if c in found.constants}
-    numbers = [c for c, value in given.items() if isinstance(value, int)]
-    state = {v: found.state[v] for v in system.variables if v in found.state}
-    rows: list[dict[Symbol, Value]] = []
-    try:
-        instances = [small_instances(system, 2, given)[0]]
-        if numbers:
-            for n in _NUMBERS:
-                instances += small_instances(system, 2, sizes=dict.fromkeys(numbers, n))[:1]
-        complete = True
-        for instance in instances:
-            reached = instance.explore(_MAX_STATES)
-            complete = complete and reached.complete and not reached.cut
-            own = {c: explicit(instance.constants[c]) for c in numbers}
-            rows += (own | dict(zip(system.variables, row, strict=True)) for row in reached.states)
-    except NotExplored:
-        return None
-    return tell_apart(state | {c: given[c] for c in numbers}, rows, complete)

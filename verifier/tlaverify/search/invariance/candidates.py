@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Final, Protocol
+from typing import Protocol
 
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.problem import Problem
@@ -35,28 +35,14 @@ def select_inductive(
             return
 
 
-class CandidateChains:
-    """Candidates in chains of ever weaker formulas.  A rejected one gives way to the next, if any."""
-
-    def __init__(self, chains: Iterable[Sequence[Term]]) -> None:
-        self._chains: Final = list(chains)
-        self._rejected: Final[set[Term]] = set()
-
-    def choose(self) -> Sequence[Term] | None:
-        remaining = (
-            [formula for formula in chain if formula not in self._rejected] for chain in self._chains
-        )
-        return [chain[0] for chain in remaining if chain] or None
-
-    def revise(self, feedback: Feedback) -> bool:
-        self._rejected.update(feedback.rejected)
-        return bool(feedback.rejected)  # otherwise the goal has failed, and fewer premises would not help it
-
-
 def select_predicates(problem: Problem, predicates: Iterable[Term], depth: Depth) -> Proposals[None]:
     """Propose these state predicates as lemmas, and leave out those that fail."""
-    candidates = CandidateChains([predicate] for predicate in dict.fromkeys(predicates))
-    yield from select_inductive(candidates, lambda kept: propose_lemmas(problem, kept, depth, may_imply=True))
+    kept = list(dict.fromkeys(predicates))
+    while kept:
+        feedback = yield from propose_lemmas(problem, kept, depth, may_imply=True)
+        if not feedback.rejected:  # if the goal has failed, fewer premises would not help it
+            return
+        kept = [predicate for predicate in kept if predicate not in feedback.rejected]
 
 
 def propose_lemmas(

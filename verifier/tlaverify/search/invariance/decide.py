@@ -89,8 +89,6 @@ def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
             return next(
                 (key for key in keys if not proof.prover.search_cell(proof, key, prove_open_steps)), None
             )
-        case Aim.TRIAL_WITHOUT_TYPES:
-            keys = [key for key in keys if key.conjunct != proof.types.name]
         case Aim.IMPLICATION:
             keys = [key for key in keys if key == CellKey(proof.target.name, NEXT)]
             if keys and proof.target == proof.types:  # each lemma assumes the types, so none can imply them

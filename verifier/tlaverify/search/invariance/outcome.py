@@ -14,7 +14,6 @@ from tlaverify.models.traces.trace import Trace
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.sentence import write_sentence
 from tlaverify.search.infer.learn.reasons import TYPES, Reason
-from tlaverify.search.invariance.apart import Apart
 from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.open_step import OpenStep
 from tlaverify.search.invariance.proof import InvariantProof
@@ -58,7 +57,6 @@ class Synthesised:
     reasons      why each lemma is needed.
     inductive    whether the SAT solver showed consecution in every instance in which it was asked.
     largest      the sizes of the constants in the largest of these instances.
-    apart        the values that distinguish the state of the first refuted step from the reachable states.
     unmet        assumptions for which neither a model nor a contradiction was found.
     interrupted  whether Ctrl-C came after the proof was checked.
     written      the proof in the written module, which the reports then describe.
@@ -69,7 +67,6 @@ class Synthesised:
     reasons: tuple[Reason, ...] = ()
     inductive: bool = False
     largest: tuple[tuple[Symbol, int], ...] = ()
-    apart: Apart | None = None
     unmet: tuple[Hypothesis, ...] = ()
     interrupted: bool = False
     written: ProofSummary | None = None

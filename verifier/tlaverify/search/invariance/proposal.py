@@ -35,8 +35,6 @@ class Aim(Enum):
     """Only name the lemmas and plan their cells, so that a report can show them if the budget ends."""
     TRIAL = auto()
     """Only prove the cells."""
-    TRIAL_WITHOUT_TYPES = auto()
-    """Only prove the cells of the goal and the lemmas."""
     IMPLICATION = auto()
     """Only prove that the lemmas imply the goal, which then needs no induction of its own."""
     TYPES = auto()

@@ -8,42 +8,35 @@ from typing import Final, TypeAlias
 
 from tlaverify.induction.problem.atoms import Template
 from tlaverify.induction.problem.families import find_declared_families, find_families, propose_quorum_members
+from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.type_structure import TypeStructure
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.term import Term, is_builtin_of
+from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.grammar import containers, from_types, nested, tiers
+from tlaverify.search.infer.grammar import containers, from_types, tiers
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
-from tlaverify.search.infer.grammar.equations import propose_equations
 from tlaverify.search.infer.grammar.numbers import propose_computed_numbers
 from tlaverify.search.infer.grammar.sequences import propose_common_elements, propose_from_sequences
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.grammar.variants import insert_numerals
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
-from tlaverify.search.infer.samples.instances import Instances
-from tlaverify.search.infer.samples.sample import Sample
 
 
 class GrammarContext:
-    """The input of every source of atoms: the problem, its first samples, and the atoms admitted so far."""
+    """The input of every source of atoms: the problem, its first instance, and the atoms admitted so far."""
 
-    def __init__(self, instances: Instances, samples: list[Sample], table: AtomTable) -> None:
-        self.instances, self.samples, self.table = instances, samples, table
-        self.problem = problem = instances.problem
-        self.system, self.types, self.instance = problem.system, problem.typing.types, samples[0].instance
+    def __init__(self, problem: Problem, instance: Instance, table: AtomTable) -> None:
+        self.problem, self.instance, self.table = problem, instance, table
+        self.system, self.types = problem.system, problem.typing.types
         self.texts = (problem.system.next, problem.searched, *problem.additions.hints, *problem.steps)
         self.texts += tuple(goal for goal in problem.related if goal not in self.texts)
         self.structure = TypeStructure(problem.system.definitions)
 
     @cached_property
-    def of_types(self) -> list[Template]:
-        system, types = self.system, self.types
-        return [*from_types.propose_from_types(system, types), *propose_from_sequences(system, types)]
-
-    @cached_property
     def indexed(self) -> list[Template]:
-        """Like ``of_types``, but the indices of sequences have a sort of their own."""
+        """The atoms of the types, in which the indices of sequences have a sort of their own."""
         system, types, units = self.system, self.types, AbstractTypes(self.problem)
         formulas = [
             *from_types.propose_from_types(system, types),
@@ -51,6 +44,11 @@ class GrammarContext:
         ]
         formulas += propose_common_elements(system, types, INDICES)
         return list(units.mark_indices(filter(units.agree, formulas)))
+
+
+def _propose_from_types(c: GrammarContext) -> Iterator[Template]:
+    formulas = [*from_types.propose_from_types(c.system, c.types), *propose_from_sequences(c.system, c.types)]
+    return filter(AbstractTypes(c.problem).agree, formulas)
 
 
 def _propose_variants(c: GrammarContext) -> Iterator[Template]:
@@ -73,8 +71,7 @@ def _keep_bounded(c: GrammarContext, formulas: Iterable[Template]) -> Iterator[T
 AtomSource: TypeAlias = Callable[[GrammarContext], Iterable[Template]]
 
 SOURCES: Final[Mapping[str, AtomSource]] = {
-    "types": lambda c: c.of_types,
-    "types-of-one-unit": lambda c: filter(AbstractTypes(c.problem).agree, c.of_types),
+    "types-of-one-unit": _propose_from_types,
     "types-with-indices": lambda c: c.indexed,
     "equal-sets": lambda c: from_types.propose_equal_sets(c.system, c.types),
     "text": lambda c: from_types.propose_from_text(c.system, c.texts, c.types),
@@ -88,11 +85,6 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "guards": lambda c: propose_guards(c.system, c.types),
     "computed-numbers": lambda c: propose_computed_numbers(c.system, c.texts, c.types),
     "numerals": _propose_numerals,
-    "linear-equations": lambda c: propose_equations(
-        c.system, c.types, c.problem.searched, lambda: [*c.samples, *c.instances.sample_other_sizes()]
-    ),
-    "definedness": lambda c: nested.propose_definedness(c.system, c.texts),
-    "nested-terms": lambda c: nested.propose_nested_terms(c.system, c.texts, c.types),
     "queue-ends": lambda c: containers.propose_queue_ends(c.structure, c.types),
     "quorum-members": lambda c: propose_quorum_members(c.indexed, find_families(c.instance), c.instance),
     "quantified": lambda c: _keep_bounded(c, tiers.quantify_atoms(c.table.list_varying())),

@@ -89,7 +89,9 @@ class SynthesisSpace:
             )
             trials = [draw_trial_states(o) if rules.first else [] for o in oracles]
             table = AtomTable([*searched, *held], trials + [[] for _ in held], rules.max_instances)
-            self._grammar = Grammar(rules, GrammarContext(instances, searched, table), on_stage)
+            self._grammar = Grammar(
+                rules, GrammarContext(instances.problem, searched[0].instance, table), on_stage
+            )
         for oracle in oracles:
             self.join(oracle)
         return self._grammar

@@ -11,7 +11,6 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.induction.problem.counting import counts_state
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.mentions import variables_in
@@ -270,14 +269,6 @@ class Synthesis:
         Bans the candidates that a circuit cannot express.
         """
         state, others = self.state, []
-        definitions = self.problem.system.definitions
-        if not counts_state(self.problem.searched, definitions):
-            # SMT solvers are weak at cardinalities, so a lemma without them is better even if it needs
-            # others.
-            plain = [
-                x for x in candidates if not any(counts_state(y.atom.term, definitions) for y in x.literals)
-            ]
-            candidates = plain or candidates
         for lemma in candidates[:_MAX_TESTED]:
             if inductive := state.is_inductive(lemma):
                 return lemma

@@ -40,9 +40,9 @@ from tlaverify.kernel.term import (
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
-from tlaverify.search.infer.grammar.equations import list_constant_sides, solve_equations, write_equation
 from tlaverify.search.infer.grammar.units import TermUnits
 from tlaverify.search.infer.mining.columns import TermColumns
+from tlaverify.search.infer.mining.equations import list_constant_sides, solve_equations, write_equation
 from tlaverify.search.infer.mining.literals import MinedComparison
 from tlaverify.search.infer.mining.paths import Path, Paths, close
 from tlaverify.search.infer.mining.written_terms import list_written_terms
@@ -164,7 +164,8 @@ class _ScopeConjectures:
         if not counters:
             return
         counts = [count for count in table.list_counts() if table.is_total(count)]
-        values = {term: table.list_values(term) for term in (Num(1), *numbers, *counts)}
+        shares = self._list_shares(counters)
+        values = {term: table.list_values(term) for term in (Num(1), *numbers, *counts, *shares)}
         # A basis of all equations may hide the plain one that says what a counter counts.
         groups = [[counter, *counts] for counter in counters if counts and table.is_own(counter)]
         for terms in (group[:_MAX_NUMBERS] for group in (*groups, list(values))):
@@ -174,6 +175,16 @@ class _ScopeConjectures:
                 used = [term for term, _ in sides if term != Num(1)]
                 if len(used) > 1 and table.is_own(*used) and not set(counters).isdisjoint(used):
                     yield close(table.scope, write_equation(sides))
+
+    def _list_shares(self, counters: Sequence[Term]) -> Sequence[Term]:
+        """``IF payee = a THEN amount ELSE 0``: a number in transit counts for the key that goes with it."""
+        table = self._table
+        owners = [ref(bound.symbol) for bound in table.scope[-1:] if ref(bound.symbol) in table.keys]
+        keys = [key for key in table.keys if not table.is_own(key) and not table.is_constant(key)]
+        tests = [builtin("=", key, owner) for key, owner in product(keys, owners)]
+        amounts = [counter for counter in counters if not table.is_own(counter)]
+        shares = (builtin("IF", t, n, Num(0)) for t in filter(table.find_true_rows, tests) for n in amounts)
+        return [share for share in shares if table.is_total(share)][:_MAX_OPERANDS]
 
     def list_unguarded(self) -> Iterator[Term]:
         table = self._table

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
@@ -10,7 +10,7 @@ from itertools import cycle, product
 from typing import Final
 
 from tlaverify.check.session.prove import Prover
-from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.engine.turns import BudgetSpent, get_seconds_spent, limit_seconds
 from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.unroll import ShortestViolation, UnrollTask, unroll
@@ -29,12 +29,18 @@ from tlaverify.models.traces.walks import FAILURES, MANY_STATES, WALK_SECONDS, W
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
 
-_LARGER: Final = ((2, 7), (5, 3), (12, 12))
+LARGER: Final = ((2, 7), (5, 3), (12, 12))
 """Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
-_BRIEF_SHARE: Final = 0.1
+_MAX_WITH_FAMILIES: Final = 5
+"""A larger set has too many quorums."""
+BRIEF_SHARE: Final = 0.1
 """Most bugs that depend on a size show in the first few walks."""
 _NUMERALS: Final = range(13, 20_000)
-"""``_LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
+"""``LARGER`` covers smaller numerals, and no walk has the time to count up to a larger one."""
+_NUMERAL_SECONDS: Final = 2.0
+"""All goals of a model wait for the walks to its numerals, and most models have no such bug."""
+_STRETCH: Final = 3
+"""A number grows by this factor, so that even a logarithm of it grows."""
 _ROUNDS: Final = 8
 """A walk takes this many steps for each unit of a numeral, because other actions come in between."""
 _EXPLORED_STATES: Final = 40_000
@@ -46,42 +52,66 @@ _SYMBOLIC_BUDGET: Final = 0.002
 """With these limits on the circuit and the solver, the symbolic search takes about a second."""
 
 
-def walk_larger_instances(problem: Problem, briefly: bool = False) -> Iterator[Walks]:
-    """Walks with constants that are larger than those of most models.  ``briefly``: only the largest."""
-    share = _BRIEF_SHARE if briefly else 1.0
+def walk_larger_instances(
+    problem: Problem, sizes: Sequence[tuple[int, int]], share: float
+) -> Iterator[Walks]:
+    """Walks with some of the sizes in ``LARGER``.  ``share`` multiplies their states and their work."""
     with suppress(*FAILURES):
         constants = small_instances(problem.system, 2)[0].constants.values()
         has_families = any(isinstance(c, frozenset) and not is_flat(c) for c in constants)
-        # A set of twelve elements has too many quorums.
-        sizes = _LARGER[:-1] if has_families else _LARGER
-        for sets, numbers in sizes[-1:] if briefly else sizes:
+        for sets, numbers in sizes:
             with suppress(*FAILURES):
+                sets = min(sets, _MAX_WITH_FAMILIES) if has_families else sets
                 walks = Walks(resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
                 walks.walk(int(share * MANY_STATES), share * 2 * WALK_SECONDS)
                 yield walks
 
 
 def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
-    """Short walks in which a number of the model is 1, a set lacks its least number, or a switch flips."""
-    constants = problem.model.constants if problem.model else {}
-    used = symbols_in(
-        conjunction([problem.system.specification, *problem.related]), problem.system.definitions
-    )
-    for constant in (constant for constant in constants if constant in used):
-        value = constants[constant]
-        corner: Value = 1
-        if isinstance(value, frozenset) and len(value) > 1 and all(isinstance(e, int) for e in value):
-            corner = frozenset(ORDER.sorted(value)[1:])
-        elif isinstance(value, Boolean):
-            corner = boolean(not value.value)
-        elif not isinstance(value, int) or value <= 1:
-            continue
-        with suppress(*FAILURES):
-            instance = make_instance(problem, {**constants, constant: corner})
-            conditions(instance)  # raises NotExplored if an ASSUME is false
-            walks = Walks(instance)
-            walks.walk(WALK_STATES, _BRIEF_SHARE * WALK_SECONDS)
-            yield walks
+    """Short walks in which one constant of the model is as small as can be, or a switch flips."""
+    for constant, value in _select_used_constants(problem).items():
+        if isinstance(value, Boolean):
+            yield from _walk_changed_model(problem, {constant: boolean(not value.value)})
+        elif isinstance(value, int) and value > 1:
+            yield from _walk_changed_model(problem, {constant: 1})
+        elif isinstance(value, frozenset) and len(value) > 1 and is_flat(value):
+            least, *others = ORDER.sorted(value)  # a set of numbers often needs its 0 or 1
+            yield from _walk_changed_model(
+                problem, {constant: frozenset(others if isinstance(least, int) else [least])}
+            )
+
+
+def walk_uneven_instances(problem: Problem) -> Iterator[Walks]:
+    """Short walks with many processes, and with one large number while all others are 1."""
+    yield from walk_larger_instances(problem, LARGER[1:2], 3 * BRIEF_SHARE)
+    numbers = {
+        c: n
+        for c, n in _select_used_constants(problem).items()
+        if isinstance(n, int) and 0 < n < _NUMERALS.start
+    }
+    for constant, value in numbers.items():
+        yield from _walk_changed_model(problem, {**dict.fromkeys(numbers, 1), constant: _STRETCH * value})
+
+
+def _select_used_constants(problem: Problem) -> dict[Symbol, Value]:
+    constants, system = problem.model.constants if problem.model else {}, problem.system
+    used = symbols_in(conjunction([system.specification, *problem.related]), system.definitions)
+    return {constant: value for constant, value in constants.items() if constant in used}
+
+
+def _walk_changed_model(problem: Problem, changes: Mapping[Symbol, Value]) -> Iterator[Walks]:
+    assert problem.model is not None
+    with suppress(*FAILURES):
+        walks = Walks(_make_allowed_instance(problem, {**problem.model.constants, **changes}))
+        walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
+        yield walks
+
+
+def _make_allowed_instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
+    """Raises NotExplored if an ASSUME is false."""
+    instance = make_instance(problem, constants)
+    conditions(instance)
+    return instance
 
 
 def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
@@ -99,8 +129,7 @@ def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
         if not larger or get_seconds_spent() > end:
             return
         with suppress(*FAILURES):
-            instance = make_instance(problem, constants | larger | numbers)
-            conditions(instance)  # raises NotExplored if an ASSUME is false
+            instance = _make_allowed_instance(problem, constants | larger | numbers)
             yield Walks(
                 instance, instance.explore(_EXPLORED_STATES, None, lambda _: get_seconds_spent() > end).states
             )
@@ -130,14 +159,15 @@ def list_numerals(texts: Sequence[Term], system: TransitionSystem) -> list[int]:
     return sorted({value for value in values if isinstance(value, int) and value < _NUMERALS.stop})
 
 
-def walk_to_numerals(problem: Problem) -> Iterator[Walks]:
+def walk_to_numerals(problem: Problem, budget: float) -> Iterator[Walks]:
     """Deep walks in which the numbers reach a large numeral of the module, as in ``counter % 256``."""
     system = problem.system
     texts = [system.init, system.next, problem.goal, *problem.related]
     numerals = [numeral for numeral in list_numerals(texts, system) if numeral in _NUMERALS]
     if not numerals:
         return
-    with suppress(*FAILURES):
+    # This limit ends only the walks.  If the whole budget is spent, the next pause says so again.
+    with suppress(BudgetSpent, *FAILURES), limit_seconds(budget * _NUMERAL_SECONDS):
         small = small_instances(system, 2)[0].constants
         numbers = [constant for constant, value in small.items() if isinstance(value, int)]
         # One at a time comes first, because another number may be that of the processes.
@@ -146,9 +176,9 @@ def walk_to_numerals(problem: Problem) -> Iterator[Walks]:
             if numeral ** _count_dimensions(system, group) >= _NUMERALS.stop:
                 continue  # no budget can interrupt the building of a single value
             with suppress(*FAILURES):
-                instance = make_instance(problem, {**small, **dict.fromkeys(group, numeral + beyond)})
-                conditions(instance)  # raises NotExplored if an ASSUME is false
-                walks = Walks(instance)
+                walks = Walks(
+                    _make_allowed_instance(problem, {**small, **dict.fromkeys(group, numeral + beyond)})
+                )
                 walks.walk(WALK_STATES + _ROUNDS * numeral, WALK_SECONDS / 2, depth=_ROUNDS * numeral)
                 yield walks
 

@@ -266,15 +266,6 @@ class Instances:
         count = max(size.numbers, sum(0 <= n < MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0)
         return replace(size, numbers=count + 1) if count < MAX_NUMBERS else None
 
-    def sample_other_sizes(self) -> list[Sample]:
-        """Sample instances with smaller sets, and with each numeric constant increased by one."""
-        size, sample = self.largest, self.sample(self.largest)
-        numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
-        sizes = [size.at_most(2)]
-        sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
-        fresh = Instances(self.problem)  # ``self`` makes each sample only once
-        return fresh._sample_each(sizes, TEST_STATES)
-
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
         """Sample the instance of this size. Returns None if it does not exist or repeats another size.
 

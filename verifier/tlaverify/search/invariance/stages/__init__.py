@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from itertools import chain
 from typing import Final
 
 from tlaverify.induction.engine.turns import BudgetSpent, Cost, pause
@@ -22,14 +23,13 @@ from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Violated
-from tlaverify.search.invariance.apart import tell_apart_from_reachable
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages.sources import STAGES, Refuter, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
-from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing, list_refuted_steps
+from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _UNBOUNDED_STATES: Final = 20_000
@@ -94,6 +94,8 @@ def infer(
 
 def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
     model = run.shared.proved
+    for walks in [*chain(*run.shared.walks.values())]:  # other goals have paid for these
+        walks.check(run.problem.goal)
     for stage in STAGES:
         if not stage.suits(run.problem, quick):
             continue
@@ -106,7 +108,8 @@ def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
 
 def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:
     if isinstance(stage, Refuter):
-        stage.refute(run)
+        for walks in run.get_walks(stage.name, stage.walk):
+            walks.check(run.problem.goal)
         return None
     if found := decide_proposals(run.shared.proved, stage.propose(run)):
         run.shared.wasted.pop(stage.name, None)
@@ -123,8 +126,6 @@ def _give_up(run: InferenceRun) -> Inference:
     best = run.best or Inconclusive((), None)
     run.partial = lambda: best
     pause(Cost.FALLBACK)
-    if isinstance(best, Synthesised) and (refuted := list_refuted_steps(best)):
-        best = replace(best, apart=tell_apart_from_reachable(system, refuted[0]))
     check = Check(CheckKind.INVARIANT, "", run.problem.goal)
     (finding,) = check_small_instances(system, [check], _UNBOUNDED_STATES)
     if finding.unconditional_trace is not None:

@@ -52,6 +52,13 @@ def should_conjecture_first(run: InferenceRun) -> bool:
     return mine is not None and bool(mine.conjectures.shifted or mine.conjectures.laws)
 
 
+def has_quorums_and_sequences(run: InferenceRun) -> bool:
+    """Such a system gets its conjectures only after its own strategy has failed."""
+    with suppress(NotExplored):
+        return STRATEGIES["quorum-sequences"].applies(run.problem)
+    return False
+
+
 def propose_conjectures(run: InferenceRun) -> Proposals[None]:
     """The conjectures that exclude the goal's spliced counterexamples.  Raises Violated."""
     if run.has_conjectured:

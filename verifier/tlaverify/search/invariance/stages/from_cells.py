@@ -29,6 +29,7 @@ from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.strengthening import add_positions
 from tlaverify.search.infer.mining.support import OutOfTime, Support, SupportSearch
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
+from tlaverify.search.invariance.stages.conjectured import should_conjecture_first
 from tlaverify.search.invariance.stages.mined import has_own_lemmas, prove_domains
 from tlaverify.search.invariance.stages.state import InferenceRun
 
@@ -51,11 +52,11 @@ def should_decide_cells_first(run: InferenceRun) -> bool:
     with suppress(NotExplored):
         if STRATEGIES["quorum-sequences"].applies(run.problem) or has_own_lemmas(run):
             return False
-    return _is_large_or_counts(run)
+    return _is_large_or_counts(run) or (run.has_many_goals and should_conjecture_first(run))
 
 
 def should_decide_cells_late(run: InferenceRun) -> bool:
-    return run.problem.model is not None and not _is_large_or_counts(run)
+    return run.problem.model is not None and not should_decide_cells_first(run)
 
 
 def _is_large_or_counts(run: InferenceRun) -> bool:
@@ -133,7 +134,7 @@ def _propose_with_few_types(
         domains = yield from prove_domains(run, mine, [goal])
         counted = (s for s in list_counted_sets(goal, problem.system.definitions) if s in [*map(ref, own)])
         lemmas = [*_list_own_types(mine, own), *(Apply(IS_FINITE, (s,)) for s in counted)]
-        yield Proposal(replace(problem, typing=domains.typing), [*dict.fromkeys(lemmas)], Depth.GLANCE)
+        yield Proposal(replace(problem, typing=domains.typing), [*dict.fromkeys(lemmas)], Depth.BRIEF)
 
 
 def _list_own_types(mine: Mine, variables: Collection[Symbol]) -> Iterator[Term]:

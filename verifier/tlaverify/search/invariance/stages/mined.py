@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
+from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.evidence.instances import gather_evidence
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, NEXT
@@ -22,15 +21,15 @@ from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.learn.written import list_true_definitions, list_written_predicates
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.mining.walks import walk_larger_instances, walk_to_numerals
+from tlaverify.search.infer.mining.walks import LARGER, walk_larger_instances
 from tlaverify.search.invariance.candidates import propose_lemmas, select_inductive
 from tlaverify.search.invariance.proposal import Feedback, Proposals
 from tlaverify.search.invariance.shapes import Shapes
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
-_NUMERAL_SECONDS: Final = 2.0
-"""All goals of a model wait for these walks, and most models have no such bug."""
+_FEW_SOURCES: Final = 4
+"""The types of so many variables cost about as much as one failed proof."""
 _OWN_LEMMAS: Final = 3
 """Many modules have one or two invariants that their model does not check."""
 _MAX_PROOFS: Final = 10
@@ -77,11 +76,11 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     if (mine := _find_mine(run)) is None:
         return
     shapes = find_shapes(run, mine, list_sources(run.problem))
-    for walks in mine.evidence:
+    for walks in (*mine.evidence, *_get_larger_walks(run)):
         walks.check(run.problem.goal)
     if not mine.is_true(run.problem.searched):  # it has no value in some state
         return
-    _refute_with_larger_constants(run)
+    pause(Cost.WRITTEN)
     if not shapes.is_complete:
         yield from propose_domains(run, mine, Depth.BRIEF)
     pause(Cost.SEARCH)
@@ -153,14 +152,18 @@ def begin_selection(run: InferenceRun, mine: Mine, shapes: Shapes) -> MinedLemma
     )
     problem = replace(run.problem, typing=shapes.typing)
     if mine.is_quick:
-        return MinedLemmas(run, problem, selection, deepest=Depth.PATIENT)
+        # Such a type needs those of all its sources, whereas a lemma mostly needs only the domain.
+        reach = get_dependencies(problem.system).reach
+        costly = [v for v in shapes.demoted if v not in shapes.read and len(reach([v])) > _FEW_SOURCES]
+        types = (type_ for v in costly for type_ in mine.paths.roots[v].list_type_facts())
+        return MinedLemmas(run, problem, selection, types, deepest=Depth.PATIENT)
     return MinedLemmas(run, problem, selection, shapes.unproved)
 
 
 class MinedLemmas:
     """The candidates of a selection.  After a failure, they change by the cheapest remedy that is left.
 
-    postponed  the types that the prover has rejected without lemmas.  They are tried only if a step fails.
+    postponed  the types that are costly, or that need lemmas.  They are tried only if a step fails.
     deepest    how hard the prover tries once no further lemma is found.
     on_failure  is called after each failure of the prover, before any remedy.
     """
@@ -243,10 +246,15 @@ class MinedLemmas:
         selection, action = self.selection, None if column in (INIT, NEXT) else column - 1
         before, self._depth = (selection.lemmas, self._depth), self._deepest
         if column != INIT:
+            self._admit_postponed()
             selection.require(target, selection.list_unused_proved(target))
             if not selection.strengthen(target, action) and target == self._problem.searched:
                 selection.add_bounds(action)
         return (selection.lemmas, self._depth) != before
+
+    def _admit_postponed(self) -> None:
+        self.selection.banned.difference_update(self._postponed)
+        self._postponed = set()
 
     def _add_lemmas(self, target: Term, column: int) -> bool:
         """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
@@ -259,35 +267,12 @@ class MinedLemmas:
             selection.require(target, likely)
             return True
         before = selection.lemmas
-        selection.banned.difference_update(self._postponed)
-        self._postponed = set()
+        self._admit_postponed()
         if selection.lemmas != before or selection.strengthen(target, action):
             return True
         selection.require(target, proved)
         return bool(proved)
 
 
-def _refute_with_larger_constants(run: InferenceRun) -> None:
-    """Look for a violation with larger constants, which the user's model would miss.  Raises Violated."""
-    pause(Cost.WRITTEN)
-    run.on_status("simulating with larger constants")
-    for walks in _get_larger_walks(run):
-        walks.check(run.problem.goal)
-
-
-def refute_at_numerals(run: InferenceRun) -> None:
-    """Look for a violation with constants as large as the module's numerals, which no circuit reaches."""
-    if run.shared.at_numerals is None:
-        run.shared.at_numerals = []
-        # This limit ends only the walks.  If the whole budget is spent, the next pause says so again.
-        with suppress(BudgetSpent), limit_seconds(run.budget * _NUMERAL_SECONDS):
-            for walks in walk_to_numerals(run.problem):
-                run.shared.at_numerals.append(walks)
-    for walks in run.shared.at_numerals:
-        walks.check(run.problem.goal)
-
-
 def _get_larger_walks(run: InferenceRun) -> list[Walks]:
-    if run.shared.larger is None:
-        run.shared.larger = list(walk_larger_instances(run.problem))
-    return run.shared.larger
+    return run.get_walks("mining", lambda _: walk_larger_instances(run.problem, LARGER, 1.0))

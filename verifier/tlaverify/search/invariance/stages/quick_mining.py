@@ -13,12 +13,6 @@ from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Symbol, Term
 from tlaverify.search.infer.mining.mine import Mine
 from tlaverify.search.infer.mining.selection import FactSelection
-from tlaverify.search.infer.mining.walks import (
-    explore_one_more_process,
-    search_symbolically,
-    walk_corner_cases,
-    walk_larger_instances,
-)
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.mined import (
     MinedLemmas,
@@ -39,38 +33,6 @@ _SECONDS_PER_VARIABLE: Final = 0.5
 """The expected cost of a goal grows with the variables that it depends on."""
 _SELECTION_SECONDS: Final = 8.0
 """The nominal seconds for which one goal may select lemmas while the others wait.  Most need less."""
-
-
-def refute_with_unusual_constants(run: InferenceRun) -> None:
-    """Look for a violation in short walks with very small and with large constants.  Raises Violated."""
-    problem, shared = run.problem, run.shared
-    mine = run.find_quick_mine() if run.mines_quickly else None
-    if shared.corners is None:
-        shared.corners = [*walk_corner_cases(problem)]
-    if mine and shared.unusual is None:
-        shared.unusual = [*walk_larger_instances(problem, briefly=True)]
-    for walks in (*(mine.evidence if mine else ()), *shared.corners, *(shared.unusual or ())):
-        walks.check(problem.goal)
-
-
-def refute_with_one_more_process(run: InferenceRun) -> None:
-    """Raises Violated.  Only a small system gets deep enough."""
-    if run.shared.one_more is None:
-        run.shared.one_more = [] if run.is_large else [*explore_one_more_process(run.problem)]
-    for walks in run.shared.one_more:
-        walks.check(run.problem.goal)
-
-
-def refute_symbolically(run: InferenceRun) -> None:
-    """Search the first steps of an instance with other sizes than the model's.  Raises Violated."""
-    shared = run.shared
-    if shared.symbolic is None:
-        shared.symbolic = []
-        if run.problem.model is not None and (mine := run.find_quick_mine()):
-            instance = mine.evidence[:2][-1].instance
-            shared.symbolic += search_symbolically(run.problem, instance, run.checker.prover)
-    for walks in shared.symbolic:
-        walks.check(run.problem.goal)
 
 
 def propose_own_domains(run: InferenceRun) -> Proposals[None]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import KW_ONLY, dataclass
 from functools import partial
 from typing import Final, TypeAlias
@@ -10,10 +10,13 @@ from typing import Final, TypeAlias
 from tlaverify.induction.engine.turns import Cost, pause
 from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.models.traces.walks import Walks
+from tlaverify.search.infer.mining import walks
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.conjectured import (
     CONJECTURES,
+    has_quorums_and_sequences,
     propose_conjectures,
     should_conjecture_first,
 )
@@ -24,19 +27,8 @@ from tlaverify.search.invariance.stages.from_cells import (
     should_decide_cells_first,
     should_decide_cells_late,
 )
-from tlaverify.search.invariance.stages.mined import (
-    has_own_lemmas,
-    propose_mined,
-    refute_at_numerals,
-    should_mine_first,
-)
-from tlaverify.search.invariance.stages.quick_mining import (
-    propose_own_domains,
-    propose_quickly_mined,
-    refute_symbolically,
-    refute_with_one_more_process,
-    refute_with_unusual_constants,
-)
+from tlaverify.search.invariance.stages.mined import has_own_lemmas, propose_mined, should_mine_first
+from tlaverify.search.invariance.stages.quick_mining import propose_own_domains, propose_quickly_mined
 from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_until_late, take_turn
 from tlaverify.search.invariance.stages.without_search import (
@@ -77,9 +69,9 @@ class LemmaSource(_Entry):
 
 @dataclass(frozen=True, slots=True)
 class Refuter(_Entry):
-    """``refute`` proposes nothing.  It raises Violated if other constants violate the goal."""
+    """``walk`` yields reachable states for other constants, once for all goals.  One may violate the goal."""
 
-    refute: Callable[[InferenceRun], None]
+    walk: Callable[[InferenceRun], Iterable[Walks]]
 
 
 Stage: TypeAlias = LemmaSource | Refuter
@@ -95,19 +87,32 @@ def _propose_hints(run: InferenceRun) -> Proposals[None]:
         yield from select_predicates(run.problem, hints, Depth.THOROUGH)
 
 
-def _await_invariants(_: InferenceRun) -> None:
+def _await_invariants(_: InferenceRun) -> Proposals[None]:
     """A property that needs lemmas often finds them among the model's invariants."""
     pause(Cost.LONG_SEARCH)
+    yield from ()
+
+
+def _walk_usual_and_largest(run: InferenceRun) -> Iterator[Walks]:
+    if mine := run.find_quick_mine():
+        yield from mine.evidence
+        yield from walks.walk_larger_instances(run.problem, walks.LARGER[-1:], walks.BRIEF_SHARE)
+
+
+def _walk_unevenly(run: InferenceRun) -> Iterator[Walks]:
+    return walks.walk_uneven_instances(run.problem)
+
+
+def _search_symbolically(run: InferenceRun) -> Iterator[Walks]:
+    for uneven in run.get_walks(_UNEVEN, _walk_unevenly)[:1] if run.problem.model else ():
+        yield from walks.search_symbolically(run.problem, uneven.instance, run.checker.prover)
 
 
 def _has_lemmas_and_mines_first(run: InferenceRun) -> bool:
     return should_mine_first(run) and has_own_lemmas(run)
 
 
-def _was_learner_late(run: InferenceRun) -> bool:
-    return run.learner_was_late
-
-
+_UNEVEN: Final = "uneven-constants"
 _begin_learner: Final = partial(take_turn, name=LEARNER, first=True)
 
 STAGES: Final[tuple[Stage, ...]] = (
@@ -115,30 +120,39 @@ STAGES: Final[tuple[Stage, ...]] = (
     LemmaSource("hints", _propose_hints, for_steps=True, is_quick=True),
     # If the steps fit into a small circuit, no counterexample to induction is left for the prover to meet.
     LemmaSource(CELLS, partial(propose_from_cells, is_second_round=False), when=should_decide_cells_first),
-    Refuter("unusual-constants", refute_with_unusual_constants),
+    Refuter("corner-cases", lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
+    Refuter("largest-constants", _walk_usual_and_largest, when=lambda run: run.mines_quickly),
     LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_first),
+    Refuter(_UNEVEN, _walk_unevenly, when=lambda run: run.mines_quickly),
+    Refuter("symbolic", _search_symbolically, when=lambda run: run.mines_quickly),
     # For a model with many invariants.
     LemmaSource("own-domains", propose_own_domains),
     LemmaSource("quick-mining", propose_quickly_mined),
     LemmaSource("holding", propose_holding),
     # Before the learners, where their circuits would miss something or be slow.
-    Refuter("constants-from-numerals", refute_at_numerals),
+    Refuter("constants-from-numerals", lambda run: walks.walk_to_numerals(run.problem, run.budget)),
     LemmaSource(CONJECTURES, propose_conjectures, is_quick=True, when=should_conjecture_first),
     LemmaSource("own-predicates", propose_own_predicates, when=_has_lemmas_and_mines_first),
     LemmaSource("mining", propose_mined, when=should_mine_first),
     # The usual way.
     LemmaSource("fewer-types", propose_fewer_types, for_steps=True),
-    Refuter("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
+    LemmaSource("end-of-early-turn", _await_invariants, for_invariants=False, for_steps=True),
     LemmaSource("quorum-sequences", partial(take_turn, name="quorum-sequences", first=True), for_steps=True),
     LemmaSource("own-predicates", propose_own_predicates, for_steps=True),
+    LemmaSource(CONJECTURES, propose_conjectures, when=has_quorums_and_sequences),
     LemmaSource(LEARNER, propose_until_late),
     LemmaSource("general-for-steps", _begin_learner, for_invariants=False, for_steps=True),
-    Refuter("one-more-process", refute_with_one_more_process),
-    Refuter("symbolic", refute_symbolically),
+    Refuter(_UNEVEN, _walk_unevenly),
+    Refuter(
+        "one-more-process",
+        lambda run: walks.explore_one_more_process(run.problem),
+        when=lambda run: not run.is_large,
+    ),
+    Refuter("symbolic", _search_symbolically),
     LemmaSource(CELLS, partial(propose_from_cells, is_second_round=True), when=should_decide_cells_late),
     # A slow learner lets mining go first.
-    LemmaSource("mining", propose_mined, when=_was_learner_late),
-    LemmaSource("general-resumed", _begin_learner, when=_was_learner_late),
+    LemmaSource("mining", propose_mined, when=lambda run: run.learner_was_late),
+    LemmaSource("general-resumed", _begin_learner, when=lambda run: run.learner_was_late),
     # What was left out above.
     LemmaSource(CONJECTURES, propose_conjectures),
     LemmaSource("mining", propose_mined),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
@@ -53,11 +53,7 @@ class SharedState:
     mine, unproved  what all ``shapes`` share.
     quick_mine  has few states, for the conjectures that precede the learners.
     support     chooses lemmas of ``quick_mine`` for fixed constants.
-    larger      the walks with larger constants, once a goal has needed them.
-    corners, unusual  short walks with very small, and with large constants.
-    one_more    the first states of the model with one more process.
-    symbolic    the violations that bounded model checking has found.
-    at_numerals  the walks with constants from the numerals of the module.
+    walks       those with other constants than the model's, by the name of the stage that has made them.
     runs        the last inference for each unproved goal.
     easy_lemmas  the conjectures that seem inductive by themselves, once a goal has stayed open.
     """
@@ -73,12 +69,7 @@ class SharedState:
     support: SupportSearch | None = None
     easy_lemmas: list[Term] | None = None
     unproved: set[Term] = field(default_factory=set)
-    larger: list[Walks] | None = None
-    corners: list[Walks] | None = None
-    one_more: list[Walks] | None = None
-    symbolic: list[Walks] | None = None
-    unusual: list[Walks] | None = None
-    at_numerals: list[Walks] | None = None
+    walks: dict[str, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
@@ -207,7 +198,8 @@ class InferenceRun:
     @property
     def has_costly_goal(self) -> bool:
         """Whether a blind attempt would keep the other goals waiting for the facts about its operators."""
-        return self.mines_quickly and bool(find_uses(self.problem.searched, self.problem.system))
+        is_shared = self.mines_quickly or (self.is_large and len(self.problem.related) > 1)
+        return is_shared and bool(find_uses(self.problem.searched, self.problem.system))
 
     def find_quick_mine(self) -> Mine | None:
         """None if no instance can be explored."""
@@ -221,6 +213,13 @@ class InferenceRun:
                 is_quick=True,
             )
         return shared.quick_mine
+
+    def get_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> list[Walks]:
+        """The first goal that asks for these walks makes them.  If its time ends, the first ones stay."""
+        if name not in self.shared.walks:
+            self.shared.walks[name] = []
+            self.shared.walks[name] += walk(self)
+        return self.shared.walks[name]
 
     def get_small_space(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""

@@ -33,7 +33,6 @@ from tlaverify.search.invariance.open_step import open_step
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Synthesised
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import LEARNER, InferenceRun
-from tlaverify.search.invariance.weaker_types import keep_needed_types, propose_weaker_types, replace_types
 
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
@@ -170,7 +169,7 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
         result = failure.result
-        if not isinstance(result, Synthesised) or not (refuted := list_refuted_steps(result)):
+        if not isinstance(result, Synthesised) or not (refuted := _list_refuted_steps(result)):
             break
         problem = synthesis.problem
         wider = problem.typing.widen(problem.system.definitions, below=True)
@@ -183,7 +182,7 @@ def _refine(run: InferenceRun, synthesis: Synthesis, failure: Failure) -> Propos
     return failure
 
 
-def list_refuted_steps(result: Synthesised) -> list[Counterexample]:
+def _list_refuted_steps(result: Synthesised) -> list[Counterexample]:
     """The prover's counterexamples to consecution."""
     verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
     refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
@@ -282,6 +281,8 @@ def _describe_open_search(run: InferenceRun, synthesis: Synthesis) -> Inconclusi
     proof = run.shared.proved.propose(trial.problem, lemmas, restate=trial.restate)
     names = {lemma: conjunct.name for lemma, conjunct in proof.lemmas.items()}
     step = open_step(synthesis.last, names, trial.problem.goal) if synthesis.last else None
+    if step and not step.way.actions and trial.problem.steps:  # the replay cannot test a step goal
+        step = None
     return Inconclusive(tuple(proof.lemmas.values()), step, proof=proof)
 
 
@@ -316,12 +317,8 @@ def _holds(synthesis: Synthesis, predicate: Term) -> bool:
 def _try_cells(
     run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth
 ) -> Proposals[Feedback]:
-    """Have the cells proved until one fails; again with only the needed types, if the others fail."""
+    """Have the cells proved until one fails, and then again at this depth."""
     feedback = yield _make_trial(run, synthesis, graph)
-    if feedback.proof.loses_types and (needed := keep_needed_types(feedback.proof)):
-        smaller = yield replace_types(feedback.proposal, needed)
-        if not smaller.proof.loses_types:
-            feedback = smaller
     return feedback if feedback.holds else (yield replace(feedback.again, depth=depth))
 
 
@@ -348,9 +345,6 @@ def _propose_invariant(
             return None
         pause(Cost.FULL_PROOF)
         feedback = yield replace(feedback.again, depth=Depth.FULL, aim=Aim.TRIAL, exhaustive=True)
-    if any(key.conjunct == proof.types.name for key in proof.graph.failures):
-        variants = yield from propose_weaker_types(feedback)
-        feedback = min((feedback, *variants), key=lambda answer: len(answer.proof.graph.failures))
 
     feedback = yield replace(feedback.again, aim=Aim.REPORT, reasons=reasons)
     assert feedback.result is not None

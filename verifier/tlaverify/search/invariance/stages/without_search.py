@@ -28,7 +28,6 @@ from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
-from tlaverify.search.invariance.weaker_types import propose_weaker_types
 
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
@@ -63,7 +62,8 @@ def propose_fewer_types(run: InferenceRun) -> Proposals[None]:
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
     at_once = len(problem.related) < 2
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        yield from _propose_with_more_effort(run, problem.typing)
+        pause(Cost.PROOF)
+        yield Proposal(replace(run.problem, typing=shared.typing or problem.typing), depth=Depth.THOROUGH)
         return
     wider = widen_types(run.problem)
     if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
@@ -73,7 +73,7 @@ def propose_fewer_types(run: InferenceRun) -> Proposals[None]:
 def _propose_own_types(run: InferenceRun) -> Proposals[None]:
     """The goal with the types of its variables and their sources, of its variables, or with none."""
     problem, failed = run.problem, run.shared.open_types
-    if _has_cti(run, None):
+    if run.has_costly_goal or _has_cti(run, None):
         return
     own = variables_in(problem.stated, problem.system.definitions)
     for variables in (get_dependencies(problem.system).reach(own), own, ()):
@@ -84,15 +84,6 @@ def _propose_own_types(run: InferenceRun) -> Proposals[None]:
         if not feedback.proof.loses_types:  # it would fail with fewer types, too
             return
         failed.add(typing.formula)
-
-
-def _propose_with_more_effort(run: InferenceRun, given: Typing) -> Proposals[None]:
-    """The property without lemmas once more, and then with weaker types."""
-    pause(Cost.PROOF)
-    feedback = yield Proposal(replace(run.problem, typing=run.shared.typing or given), depth=Depth.THOROUGH)
-    if feedback.proof.loses_types:
-        pause(Cost.FALLBACK)
-        yield from propose_weaker_types(feedback)
 
 
 def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:
