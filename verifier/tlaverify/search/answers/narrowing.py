@@ -3,17 +3,30 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
+from itertools import permutations
 from typing import Final
 
 from tlaverify.induction.engine.turns import limit_seconds
 from tlaverify.induction.premises.constants import Strength
 from tlaverify.kernel.term import Term
+from tlaverify.models.evaluate.values import Boolean
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
+from tlaverify.search.properties.outcome import PropertyOutcome
 
 _SECONDS: Final = 5.0
 """The nominal seconds for each step, at budget 1.  If an assumption helps at all, it helps at once."""
+_REFUTING_SECONDS: Final = 1.5
+"""One turn of a search, because each open check pays it."""
+_STATES: Final = 2_000
+"""A limit of 1 is exceeded within a few steps."""
 
 
 def narrow_attempt(
@@ -69,3 +82,24 @@ def offer_order(
             attempt = attempt_with(assumed)
     used = tuple(formula for _, formula in attempt.assumptions if formula in assumed)
     return replace(refuted, proved_for=used if attempt.proved else (), interrupted=attempt.interrupted)
+
+
+def refute_in_other_order(
+    search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
+) -> ProofAttempt:
+    """Check a temporal property for each way to reverse the order of two of the model's numbers."""
+    system = search.context.assume_model()[0]
+    examples = system.examples if isinstance(system, SystemWithExamples) else {}
+    numbers = {constant: value for constant, value in examples.items() if isinstance(value, int)}
+    switches = {constant: value for constant, value in examples.items() if isinstance(value, Boolean | str)}
+    with limit_seconds(budget * _REFUTING_SECONDS):
+        for lower, upper in permutations(numbers, 2):
+            if numbers[lower] > numbers[upper]:
+                continue
+            with suppress(NotExplored):
+                instances = small_instances(system, 2, switches, sizes={lower: 3, upper: 1})
+                (finding,) = check_small_instances(system, [check], _STATES, instances, only_given=True)
+                violation = finding.violation
+                if violation and violation.certain:
+                    return ProofAttempt(violation=violation, temporal=PropertyOutcome())
+    return failed

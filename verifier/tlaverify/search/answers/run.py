@@ -471,8 +471,6 @@ class _Session:
 
     def _narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
-        if not checks or self._search.context.assumes_switches:  # in a large system, each takes seconds
-            return
         budget = self._options.budget
 
         def attempt_with(check: Check, assumed: tuple[Term, ...]) -> ProofAttempt:
@@ -487,13 +485,17 @@ class _Session:
             )
 
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order
+            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order, refute_in_other_order
 
             coverage, failed = self._get_finding(check).coverage, self._attempts[check]
             with_values = bool(coverage.constraints) or not coverage.complete
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
                 again = partial(attempt_with, check)
-                if failed.violation is not None:
+                if failed.violation is None and failed.temporal:
+                    failed = refute_in_other_order(self._search, check, failed, budget)
+                if self._search.context.assumes_switches:  # in a large system, each attempt takes seconds
+                    self._record(check, failed)
+                elif failed.violation is not None:
                     self._record(check, offer_order(self._search, failed, again, budget))
                 elif check.kind is CheckKind.INVARIANT:
                     self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
