@@ -70,8 +70,10 @@ class PacedExploration:
         if self.limit >= self._max_states or not self._is_unfinished():
             return ()
         name, extent = self._exploration.model.name, self._exploration.coverage.extent
-        message = f"only {extent} of the model in {name} were explored; later steps may be undefined"
-        hint = "verify check explores further, and also finds a failed Assert or an undefined value there"
+        message = f"only {extent} of the model in {name} were explored"
+        hint = (
+            "verify check explores further, and would also find a failed Assert or an undefined value there"
+        )
         return (Diagnostic("weak-check", message, severity="note", hints=(hint,)),)
 
     def _is_unfinished(self) -> bool:

@@ -165,11 +165,6 @@ class ModelChecker:
         )
 
     @property
-    def is_narrow(self) -> bool:
-        """Whether the states are at most the cube of the depth, so that more of them go much deeper."""
-        return self._reached.states <= self._reached.depth**3
-
-    @property
     def needs_states(self) -> bool:
         """Whether more states are wanted, and the exploration can go on."""
         return (

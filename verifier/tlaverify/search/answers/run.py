@@ -79,10 +79,8 @@ _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
 _EAGER_SECONDS: Final = 4.0
 """For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
-_SECONDS_AFTER_PROOFS: Final = 1.0
-"""If all checks are proved, only an undefined value is left to find."""
 _SECONDS_BEFORE_PASSING: Final = 10.0
-"""Such a value may lie deep.  But only in a narrow model do these seconds add more than a few steps."""
+"""A run that may pass explores longer, because a proof says nothing about undefined values."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
 _FEW_CHECKS: Final = 4
@@ -270,16 +268,12 @@ class _Session:
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         # An early proof must not hide an error in the model.
-        seconds = _NAMED_SECONDS if only_named else _EAGER_SECONDS
-        is_proved = all(check in self._proofs for check in self._checks if check.formula is not None)
-        seconds = _SECONDS_AFTER_PROOFS if is_proved and self._proofs else seconds
-        self._explore(self._max_states, self._stretch(seconds))
+        self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
             self._warn(self._search.context.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
-        checker = self._exploration and self._exploration.checker
-        if may_pass and not only_named and checker and checker.is_narrow:
+        if may_pass and not only_named:
             self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
