@@ -96,12 +96,16 @@ def test_budget_is_counted_in_resources_and_repeats(engine: Engine) -> None:
     ],
     ids=["ten thousand pairs", "a matching loop"],
 )
-def test_only_a_loop_ends_at_the_limit_on_instances(fact: str, count: int, cause: Cause) -> None:
+@pytest.mark.parametrize("timeout", [None, 600.0])
+def test_only_deep_instances_spend_the_budget(
+    fact: str, count: int, cause: Cause, timeout: float | None
+) -> None:
+    """At ``smt.qi.max_instances``, Z3 5.5.0 gives the same reason as after a timeout: "canceled"."""
     text = f"""(declare-fun p (Int Int) Bool)(declare-fun q (Int) Bool)(declare-fun next (Int) Int)
         (assert (forall ((x Int) (y Int)) (! (=> (and (q x) (q y)) {fact}) :pattern ((q x) (q y)))))"""
     text += "".join(f"(assert (q {n}))" for n in range(count))
     request = Request(text, budget=2_500_000, options=(("smt.auto_config", False), ("smt.mbqi", False)))
-    assert make_engine(load_driver("z3")).ask(request).cause is cause
+    assert make_engine(load_driver("z3")).ask(replace(request, timeout=timeout)).cause is cause
 
 
 def test_nothing_of_a_query_is_left_for_the_next(engine: Engine) -> None:

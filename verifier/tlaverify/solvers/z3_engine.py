@@ -93,7 +93,10 @@ class Z3Engine:
             option = f"(set-option :smt.qi.max_instances {limit})\n" if limit else ""
             context.execute_silently(option + self._prefix(request))
             outcome = self._ask(context, request, started, request.text)
-            if not limit or outcome.answer is not Answer.UNKNOWN or outcome.cause is Cause.BUDGET:
+            # Z3 says "canceled" both at the limit and after a timeout, so only the clock tells them apart.
+            is_late = request.timeout is not None and outcome.seconds >= request.timeout
+            is_over = is_late or outcome.cause in (Cause.BUDGET, Cause.MEMORY)
+            if not limit or outcome.answer is not Answer.UNKNOWN or is_over:
                 return outcome
             statistics = dict(_STATISTIC.findall(context.execute("(get-info :all-statistics)")))
         except Refused as problem_:
