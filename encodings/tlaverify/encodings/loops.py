@@ -7,6 +7,7 @@ it is triggered by elements of Fs.  So its trigger is the term in its conclusion
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.encodings import smt
@@ -22,12 +23,10 @@ def loop_triggers(
 
     Empty if no guard recurs in the conclusion, so that there is no loop, or if no term is a suitable trigger.
     """
-    if not any(_recurs(g, frozenset(bound), c) for g in guards for c in core):
+    wanted, parts = frozenset(bound), _list_subexpressions(core)
+    if not any(_recurs(g, wanted, e) for g in guards for e in parts):
         return ()
-    wanted = frozenset(bound)
-    found: dict[Expr, None] = {}
-    for c in core:
-        _collect_candidates(c, wanted, found)
+    found = [e for e in parts if _is_candidate(e, wanted)]
     most = max((len(t.free & wanted) for t in found), default=0)
     best = [t for t in found if len(t.free & wanted) == most > 1]
     least = [t for t in best if not any(o is not t and o in parts_of(t) for o in best)][:_MAX_TRIGGERS]
@@ -36,35 +35,41 @@ def loop_triggers(
 
 
 def _recurs(guard: Expr, bound: frozenset[Expr], e: Expr) -> bool:
-    """Whether ``e`` contains the guard, applied to a larger term with the guarded variable."""
-    if e.op is smt.APPLY and e.name == guard.name and len(e.args) == len(guard.args) and e != guard:
-        pairs = list(zip(guard.args, e.args, strict=True))
-        if all(a == b or (a in bound and b.args and a in b.free) for a, b in pairs):
-            return True
-    return any(_recurs(guard, bound, a) for a in e.args)
+    """Whether ``e`` is the guard, applied to a larger term with the guarded variable."""
+    if e.op is not smt.APPLY or e.name != guard.name or len(e.args) != len(guard.args) or e == guard:
+        return False
+    pairs = zip(guard.args, e.args, strict=True)
+    return all(a == b or (a in bound and b.args and a in b.free) for a, b in pairs)
 
 
 def _closure_triggers(guards: list[Expr], wanted: frozenset[Expr], core: list[Expr]) -> list[Expr]:
-    """The triggers for a lemma that only concludes ``f[x] \\in S`` for x in S: the term ``f[x]``."""
-    if len(core) != 1:
+    r"""The term ``f[x]``, for a lemma that concludes ``f[x] \in S`` or ``f[x] \in S \cup {c}`` for x in S."""
+    atoms = [c for c in core if c.op is smt.APPLY]
+    if len(atoms) != 1:
         return []
-    (atom,) = core
-    fed = [g for g in guards if g.name == atom.name and _recurs(g, wanted, atom)]
-    return [
+    (atom,) = atoms
+    fed = [g for g in guards if _recurs(g, wanted, atom)]
+    terms = [
         a
         for g in fed
         for a, b in zip(atom.args, g.args, strict=True)
         if a != b and a.op is smt.APPLY and a.free & wanted and _plain(a)
-    ][:_MAX_TRIGGERS]
+    ]
+    # A disjunct that says something else may be needed although ``f[x]`` occurs nowhere.
+    others = [c for c in core if c is not atom and not _limits_indices(c, wanted)]
+    return [t for t in terms if all(c.op is smt.EQ and t in c.args for c in others)][:_MAX_TRIGGERS]
 
 
-def _collect_candidates(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:
-    """Collect the terms in ``e`` that apply a defined operator, or that name a set, function or sequence."""
+def _limits_indices(disjunct: Expr, wanted: frozenset[Expr]) -> bool:
+    r"""Whether it may come from the domain in ``\A i \in 1..N``."""
+    own = disjunct.free & wanted
+    return disjunct.op is smt.NOT and bool(own) and all(variable.sort == smt.INT for variable in own)
+
+
+def _is_candidate(e: Expr, wanted: frozenset[Expr]) -> bool:
+    """Whether ``e`` applies a defined operator, or names a set, function or sequence, and suits a trigger."""
     ours = e.op is smt.APPLY and e.sort != BOOL and e.args and named(e)
-    if ours and e.free & wanted and e.free <= wanted and _plain(e):
-        found[e] = None
-    for a in e.args:
-        _collect_candidates(a, wanted, found)
+    return bool(ours and e.free and e.free <= wanted and _plain(e))
 
 
 def named(e: Expr) -> bool:
@@ -88,8 +93,15 @@ def _covered(t: Expr, wanted: frozenset[Expr], guards: list[Expr]) -> tuple[Expr
 
 def parts_of(e: Expr) -> set[Expr]:
     """All proper subexpressions of ``e``."""
-    out: set[Expr] = set()
-    for a in e.args:
-        out.add(a)
-        out |= parts_of(a)
-    return out
+    return set(_list_subexpressions(e.args))
+
+
+def _list_subexpressions(wholes: Sequence[Expr]) -> list[Expr]:
+    """In preorder, and each once.  As a tree, an expression with shared parts may be exponentially large."""
+    found: dict[Expr, None] = {}
+    todo = list(reversed(wholes))
+    while todo:
+        if (e := todo.pop()) not in found:
+            found[e] = None
+            todo += reversed(e.args)
+    return list(found)

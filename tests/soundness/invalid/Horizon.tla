@@ -35,4 +35,13 @@ THEOREM Hz13 == ASSUME NEW b \in v, \A s \in v : \E n \in v : R(s, n) PROVE \E n
 THEOREM Hz14 == ASSUME NEW b \in v', \A s \in v : \E n \in v : R(s, n) PROVE \E n \in v : R(b, n) OBVIOUS
 THEOREM Hz15 == ASSUME NEW b \in v, \A s \in v : \E n \in v : R(s, n) PROVE R(b, b) OBVIOUS
 THEOREM Hz16 == ASSUME NEW b \in v, \A t \in T, s \in v : \E n \in v : R(s, n) PROVE \E n \in v : R(b, n) OBVIOUS
+\* The type of an optional pointer keeps its guards and its other case.
+THEOREM Op01 == ASSUME NEW Ns, NEW nil, NEW nd \in Ns, NEW to \in [Ns -> Ns \cup {nil}]
+                PROVE to[to[nd]] \in Ns \cup {nil} OBVIOUS
+THEOREM Op02 == ASSUME NEW Ns, NEW nil, NEW nd \in Ns, NEW to \in [Ns -> Ns \cup {nil}] PROVE to[nd] \in Ns OBVIOUS
+THEOREM Op03 == ASSUME NEW Ns, NEW nil, NEW nd \in Ns, NEW to \in [Ns -> Ns \cup {nil}] PROVE to[nd] = nil OBVIOUS
+THEOREM Op04 == ASSUME NEW Ns, NEW nil, NEW nd \in Ns, NEW top \in Nat, NEW to \in [Ns -> [0..top -> Ns \cup {nil}]]
+                PROVE to[nd][top + 1] \in Ns \cup {nil} OBVIOUS
+THEOREM Op05 == ASSUME NEW Ns, NEW nil, NEW nd \in Ns, NEW top \in Nat, NEW to \in [Ns -> [0..top -> Ns \cup {nil}]]
+                PROVE to[nd][top] \in Ns OBVIOUS
 ====
