@@ -23,6 +23,7 @@ _RECURSION_HERE: Final = 3_000 if sys.platform == "win32" else 10_000
 """The recursion limit that the main thread's stack allows: 8 MiB, on Windows 2 MiB."""
 
 _POLL_SECONDS: Final = 0.5
+_THREAD_NAME: Final = "tlaverify-deep"
 
 
 def more_recursion() -> None:
@@ -79,6 +80,8 @@ def deeply(work: Callable[[], T]) -> T:
 
     Ctrl-C raises KeyboardInterrupt here at once.  The thread then continues until the process ends.
     """
+    if threading.current_thread().name == _THREAD_NAME:
+        return work()
     done: list[T] = []
     failed: list[BaseException] = []
 
@@ -88,7 +91,7 @@ def deeply(work: Callable[[], T]) -> T:
         except BaseException as error:
             failed.append(error)
 
-    thread = threading.Thread(target=run, name="deep", daemon=True)
+    thread = threading.Thread(target=run, name=_THREAD_NAME, daemon=True)
     with _LIMIT.raised():
         with _STARTING:
             size = threading.stack_size(_STACK_BYTES)

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
 
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.work import at_most
 
 
 def reached(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
@@ -18,11 +21,18 @@ def reached(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> 
     seen: set[Symbol] = set()
     for term in todo:  # grows during the iteration
         yield term
-        for t in subterms(term):
-            if isinstance(t, Apply) and t.op.kind is Kind.DEFINED and t.op not in seen:
-                seen.add(t.op)
-                if t.op in definitions:
-                    todo.append(definitions[t.op].body)
+        for symbol in _list_applied(term, id(term)):
+            if symbol.kind is Kind.DEFINED and symbol not in seen:
+                seen.add(symbol)
+                if symbol in definitions:
+                    todo.append(definitions[symbol].body)
+
+
+@lru_cache(4096)  # the searches ask about the same definitions again and again
+def _list_applied(term: Term, identity: int) -> Mapping[Symbol, None]:
+    """``identity`` is ``id(term)``, because equal terms may differ in the levels of their bound variables."""
+    with at_most(sys.maxsize, "list symbols"):  # the caller's budget must not depend on what is cached
+        return dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply))
 
 
 def reached_subterms(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
@@ -36,8 +46,12 @@ def symbols_in(term: Term, definitions: Mapping[Symbol, Definition] | None = Non
 
     definitions  definitions whose bodies are searched, too; None: only the term itself.
     """
-    wholes = reached([term], definitions) if definitions else [term]
-    return dict.fromkeys(t.op for whole in wholes for t in subterms(whole) if isinstance(t, Apply))
+    if not definitions:
+        return dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply))
+    found: dict[Symbol, None] = {}
+    for whole in reached([term], definitions):
+        found.update(_list_applied(whole, id(whole)))
+    return found
 
 
 def variables_in(term: Term, definitions: Mapping[Symbol, Definition]) -> tuple[Symbol, ...]:

@@ -20,6 +20,9 @@ class Place:
     end_line: int
     end_column: int
 
+    def __reduce__(self) -> tuple[object, ...]:  # each obligation has dozens, and the default is slow
+        return Place, (self.path, self.line, self.column, self.end_line, self.end_column)
+
 
 @lru_cache(4096)
 def _lambda(params: tuple[Symbol, ...], body: Term, identity: int) -> Lambda:

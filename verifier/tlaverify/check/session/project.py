@@ -23,6 +23,7 @@ from tlaverify.check.session.selectors import (
 )
 from tlaverify.check.session.translations import judge_staleness
 from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.verdict import Omitted
@@ -308,7 +309,7 @@ class _Opener:
             last = self._unchanged(file, snapshot.program)
             unchanged = last.results
             changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
-            made = {theorem.id: theorem.obligations for theorem in changed}
+            made = deeply(lambda: {theorem.id: theorem.obligations for theorem in changed})  # in one thread
             self._report(
                 (*snapshot.refused, *(d for t in changed for d in t.diagnostics), *snapshot.warnings)
             )

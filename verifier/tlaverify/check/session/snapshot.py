@@ -86,6 +86,9 @@ class Snapshot:
     @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
         """All errors in the text and in its proofs.  This generates all obligations."""
+        if any(theorem._made is None for theorem in self.theorems.values()):
+            with uncollected():  # a thread for each theorem would take as long as its obligations
+                deeply(lambda: [theorem.obligations for theorem in self.theorems.values()])
         return (*self.refused, *(d for t in self.theorems.values() for d in t.diagnostics))
 
     @property

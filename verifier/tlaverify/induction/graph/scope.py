@@ -102,7 +102,9 @@ class ProofScope:
         ]
         facts += self.list_assumed(plan.assumptions)
         facts += (self.add_set_fact(fact) for fact in plan.facts if fact != OPERATORS)
-        facts += self._pragmas
+        # Without a needless pragma, the cell is the same in the proofs of all goals.
+        has_enabled = any(s.name == "ENABLED" for term in terms for s in _list_symbols(term, self._system))
+        facts += (pragma for pragma in self._pragmas if has_enabled or not terms or pragma != "ExpandENABLED")
 
         hidden = set(self.list_definitions(families))
         expanded = [*(name for name in definitions if name not in hidden), *self._assumed_predicates]

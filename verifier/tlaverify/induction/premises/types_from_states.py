@@ -77,9 +77,10 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     states: list[tuple[int, tuple[Value, ...]]] = []
     whole = True
     for instance in _list_instances(system):
-        work = _MAX_WORK / 2 if instances else _MAX_WORK  # the others mostly tell the sets apart
+        divisor = 2 if instances else 1  # the others mostly tell the sets apart
         try:
-            found = instance.explore(_MAX_STATES, until=partial(_is_late, METER.spent + work))
+            end = METER.spent + _MAX_WORK / divisor
+            found = instance.explore(_MAX_STATES // divisor, until=partial(_is_late, end))
         except NotExplored:
             continue
         whole = whole and found.complete and not found.cut

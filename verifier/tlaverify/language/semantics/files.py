@@ -54,6 +54,7 @@ class Files:
 
     def __init__(self, texts: Mapping[str, str] | None = None) -> None:
         self._texts: Final = dict(texts or {})
+        self._found: Final[dict[Path, str | None]] = {}
 
     def is_file(self, path: Path) -> bool:
         """Whether the file exists, readable or not."""
@@ -84,7 +85,9 @@ class Files:
         yield from sorted(Path(p).stem for p in self._texts if os.path.dirname(p) == top)  # noqa: PTH120
 
     def _text(self, path: Path) -> str | None:
-        return self._texts.get(os.path.realpath(path)) if self._texts else None
+        if self._texts and path not in self._found:  # resolving links is slow, and a load asks several times
+            self._found[path] = self._texts.get(os.path.realpath(path))
+        return self._found.get(path)
 
 
 def _digest(text: str) -> str:

@@ -6,8 +6,9 @@ proof step can keep the scope before it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
 from tlaverify.kernel.sequent import Definition, Place, Sequent
@@ -413,7 +414,8 @@ class Scope:
         return self.bind(entry.name, entry)
 
 
-def _at_other_levels(symbol: Symbol) -> list[Symbol]:
+@lru_cache(4096)  # each module that extends another asks for all its symbols
+def _at_other_levels(symbol: Symbol) -> Sequence[Symbol]:
     """The symbols that differ from this one only in their level."""
     others = (level for level in Level if level is not symbol.level)
     return [Symbol(symbol.name, Kind.DEFINED, symbol.arity, level, symbol.scope) for level in others]

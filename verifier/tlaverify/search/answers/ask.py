@@ -34,6 +34,7 @@ from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stages import infer
 from tlaverify.search.invariance.stages.state import SharedState
 from tlaverify.search.invariance.stages.stuck import describe_obstacle
+from tlaverify.search.properties.graphs import StateGraph
 
 _OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
 
@@ -47,6 +48,7 @@ class InvariantSearch:
     is_costly  tells whether the states of the TLC model are slow to compute.
     partial    as in ``run.InferOptions``.
     quick      as in ``infer``.
+    small_graphs  the temporal properties share them, with the values of their formulas.
     """
 
     context: QuestionContext
@@ -54,6 +56,7 @@ class InvariantSearch:
     is_costly: Callable[[], bool] = lambda: False
     partial: bool = False
     quick: bool = False
+    small_graphs: dict[TransitionSystem, list[StateGraph]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
 
     def attempt(

@@ -152,7 +152,9 @@ class PropertySearch:
         self.invariants.context.status("exploring small instances")
         graphs: list[StateGraph] = []
         with suppress(NotExplored):  # the prover may not need them
-            graphs = explore_small_graphs(problem.system)
+            known = self.invariants.small_graphs
+            known[problem.system] = known.get(problem.system) or explore_small_graphs(problem.system)
+            graphs += known[problem.system]
         with suppress(NotExplored):
             if len(graphs) < 2 and problem.model is not None:
                 own = StateGraph(Instance(problem.system, problem.model.constants, in_order=True))

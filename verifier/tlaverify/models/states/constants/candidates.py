@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 
 from tlaverify.kernel.term import Symbol, Term
-from tlaverify.models.evaluate.sorts import Sort
+from tlaverify.models.evaluate.sorts import Sort, Sorts
 from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.models.states.constants.assumed import AssumedConstraints, Constants
 from tlaverify.models.states.constants.modelled import SystemWithExamples
@@ -14,6 +15,11 @@ from tlaverify.models.states.constants.samples import Samples
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.states.constants.uses import Uses
 from tlaverify.models.systems.system import TransitionSystem
+
+
+@lru_cache(4)  # a search asks for many instances of one system
+def _analyse(system: TransitionSystem) -> tuple[Uses, Sorts]:
+    return Uses(system), sorts_of(system)
 
 
 class Candidates:
@@ -36,8 +42,7 @@ class Candidates:
         self._computed: Mapping[Symbol, Term] = (
             system.computed if isinstance(system, SystemWithExamples) else {}
         )
-        self._uses = Uses(system)
-        self._sorts = sorts_of(system)
+        self._uses, self._sorts = _analyse(system)
         sets = (c for c in system.constants if self._sorts.of(c).shape == "set")
         self._names = _prefixes(dict.fromkeys((*sets, *system.constants)))
         self.zero = False
