@@ -19,6 +19,7 @@ SCRIPTS: Final = {
         "large_models": "explore large public models, side by side with TLC",
         "throughput": "count the states that TLC and we find in a minute of industrial models",
         "inductive": "measure verify inductive after a change of one conjunct",
+        "hint_times": "compare how soon two revisions name a missing citation",
         "calibration": "compare the units of the budget with CPU time",
         "passes": "count what each pass of the portfolio proves, for docs/budgets.md",
     },

@@ -26,6 +26,7 @@ class Request:
     shared    the solver may answer in the context of earlier queries with the same settings, which is faster.
               ``unsat`` means the same there, but whether the solver finds it may depend on these queries.  So
               no other answer may be cached.
+    series    only queries with the same number share a context.
     """
 
     text: str
@@ -37,6 +38,7 @@ class Request:
     model: bool = False
     core: bool = False
     shared: bool = False
+    series: int = 0
 
 
 def request_key(request: Request, driver: Driver, version: str) -> str:

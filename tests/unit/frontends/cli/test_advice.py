@@ -137,3 +137,37 @@ def test_a_suggested_step_may_cite_a_theorem(loaded: str, tmp_path: Path) -> Non
     )  # fmt: skip
     assert done.returncode == 11, done.stderr
     assert "add: <1>1" in done.stdout
+
+
+def check_text(
+    loaded: str, folder: Path, body: str, selector: str = "M.tla"
+) -> subprocess.CompletedProcess[str]:
+    (folder / "M.tla").write_text(
+        f"---- MODULE M ----\nEXTENDS Naturals, TLAPS\n{body}\n====\n", encoding="utf-8"
+    )
+    command = [loaded, "check", selector, "--no-cache", "--jobs", "1"]
+    return subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=300, check=False)
+
+
+def test_a_step_that_nothing_cites_is_tried_first(loaded: str, tmp_path: Path) -> None:
+    chain = "<1>2. 2 = 2 OBVIOUS\n" + "".join(f"<1>{n}. {n} = {n} BY <1>{n - 1}\n" for n in range(3, 30))
+    text = f"B == 1\nA == B\nTHEOREM T == A = 1\n<1>1. A = 1 BY DEF A, B\n{chain}<1> QED BY <1>29"
+    assert "cited too, add: <1>1\n" in check_text(loaded, tmp_path, text).stderr
+
+
+def test_a_definition_is_found_behind_a_folded_and_an_expanded_one(loaded: str, tmp_path: Path) -> None:
+    text = "One == 1\nFolded == One\nOpen == One\nTHEOREM T == <<Folded, Open>> = <<Folded, 1>> BY DEF Open"
+    assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text).stderr
+
+
+def test_expanding_enabled_is_suggested(loaded: str, tmp_path: Path) -> None:
+    text = "VARIABLE x\nTHEOREM T == ENABLED (x' = x + 1) OBVIOUS"
+    assert "cited too, add: ExpandENABLED\n" in check_text(loaded, tmp_path, text).stdout
+
+
+def test_an_unchecked_early_hint_is_withdrawn_if_its_fact_is_false(loaded: str, tmp_path: Path) -> None:
+    text = "B == 1\nA == B\nLEMMA Two == A = 2 BY DEF A, B\nTHEOREM T == A > 0 OBVIOUS"
+    done = check_text(loaded, tmp_path, text, "M!T")
+    assert "add: Two (but Two is not checked yet)" in done.stderr
+    assert done.returncode == 11 and "add: Two" not in done.stdout
+    assert "add: Two" not in check_text(loaded, tmp_path, text).stderr

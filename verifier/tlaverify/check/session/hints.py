@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.verdict import Refuted, Unknown
@@ -26,10 +26,15 @@ _MAX_FAILED_STEPS: Final = 3
 _MAX_OWN: Final = 12
 """If many steps fail, only so many get a search for citations, so that advice does not delay the result."""
 _MAX_OWN_TRIES: Final = 2
+_ROUNDS: Final = ((True, slice(12)), (False, slice(3)), (True, slice(12, 20)), (False, slice(3, 12)))
+"""Whether a round has only the first encoding, and its candidates.
+
+A wrong candidate fails in every encoding, and the right one mostly succeeds in the first.
+"""
 _QUICK_BUDGET: Final = 0.1
 """The factor on the budgets of the first tries.  With the right citation, most steps take milliseconds."""
 _QUICK_SHARE: Final = 2.0
-"""With that factor, all first tries for a step get a fifth of the step's own budget."""
+"""With that factor, the plain tries get a fifth of the step's own budget, and so do the others."""
 _MAX_STATES: Final = 1_000
 """The number of states to explore when looking for an invariant violation after a normal run."""
 
@@ -52,18 +57,50 @@ class CitationSearch:
 
         return FactChecker(self._project, self._options, self._pool, self.results)
 
-    def find_quickly(self, asked: Sequence[Obligation]) -> Iterator[tuple[Obligation, MissingCitations]]:
-        """Try single citations for the first steps, with tiny budgets."""
-        from tlaverify.check.session.trials import Trials
-        from tlaverify.explain.citations.missing import first_hints
+    def find_quickly(
+        self, asked: Sequence[Obligation], is_final: bool = False
+    ) -> Iterator[tuple[Obligation, MissingCitations]]:
+        """Try single citations for the first steps, with tiny budgets.
 
-        options = replace(self._options, budget=self._options.budget * _QUICK_BUDGET, trial=True)
+        is_final  whether to prove a suggested fact that the run does not select.  That may take long.
+        """
+        from tlaverify.check.session.fact_checker import NOT_CHECKED
+
         for obligation in asked[:_MAX_OWN]:
-            if (key := (obligation.place.path, obligation.id)) not in self._found:
-                proved = Trials(options, self._pool, _QUICK_SHARE, self._memory)
-                self._found[key] = first_hints([obligation], proved, self._judge).get(obligation.id)
+            known = self._found.get(key := (obligation.place.path, obligation.id))
+            is_doubtful = known is not None and any(state == NOT_CHECKED for _, state in known.unproved)
+            if key not in self._found or (is_final and is_doubtful):
+                self._found[key] = self._try_candidates(obligation, is_final)
             if missing := self._found[key]:
                 yield obligation, missing
+
+    def _try_candidates(self, obligation: Obligation, is_final: bool) -> MissingCitations | None:
+        from tlaverify.check.session.trials import Trials
+        from tlaverify.explain.citations.missing import (
+            find_sufficient,
+            list_candidates,
+            try_expanding_enabled,
+        )
+
+        candidates = list_candidates(obligation, self._list_neighbours(obligation))
+        judge = partial(self._judge, only_selected=not is_final)
+        options = replace(self._options, budget=self._options.budget * _QUICK_BUDGET, trial=True)
+        plain = Trials(options, self._pool, _QUICK_SHARE, self._memory, is_plain=True)
+        full = Trials(options, self._pool, _QUICK_SHARE, self._memory)
+        if found := try_expanding_enabled(obligation, plain):
+            return found
+        for is_plain, chosen in _ROUNDS:
+            if found := find_sufficient(obligation, candidates[chosen], plain if is_plain else full, judge):
+                return found
+        return None
+
+    def _list_neighbours(self, obligation: Obligation) -> Sequence[Obligation]:
+        """All obligations of its theorem."""
+        for module in self._project.modules:
+            for theorem in module.theorems:
+                if module.snapshot is not None and any(o is obligation for o in theorem.obligations):
+                    return module.snapshot.obligations(theorem.outline.id)
+        return ()
 
     def hint_lines(self, run: Run) -> list[str]:
         """Find a citation that makes each unknown step provable, or a premise that a cited lemma lacks.
@@ -82,7 +119,7 @@ class CitationSearch:
 
         options, pool, memory = self._options, self._pool, self._memory
         few, first = len(unknown) <= _MAX_FAILED_STEPS, failed[:_MAX_FAILED_STEPS]
-        found = {obligation.id: missing for obligation, missing in self.find_quickly(failed)}
+        found = {obligation.id: missing for obligation, missing in self.find_quickly(failed, is_final=True)}
         asked = failed if few else [o for o in failed if o.unused_assumptions][:_MAX_OWN]
         asked = [o for o in asked if o.id not in found]
         proved = Trials(options, pool, len(first), memory)

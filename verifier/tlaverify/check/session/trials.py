@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -23,13 +24,27 @@ class Trials:
 
     share   the budget, as a multiple of that of one step.
     memory  has earlier answers.  They are charged again, so that advice does not depend on the cache.
+    is_plain  whether to try only the first encoding, but for many more actions.
     """
 
     def __init__(
-        self, options: Options, pool: WorkerPool, share: float, memory: ModuleCache | None = None
+        self,
+        options: Options,
+        pool: WorkerPool,
+        share: float,
+        memory: ModuleCache | None = None,
+        is_plain: bool = False,
     ) -> None:
         self._options, self._pool, self._memory = probing(options), pool, memory
-        self._kind = f"{_CACHE_KIND} {options.budget}"
+        if is_plain:  # the first pass of "first" has half the budget of that of "probe"
+            self._options = replace(
+                self._options,
+                portfolio="first",
+                budget=2 * options.budget,
+                solvers=("z3",),
+                encodings=("typed-def",),
+            )
+        self._kind = f"{_CACHE_KIND} {options.budget} {is_plain}"
         self._left = share * options.budget * load_portfolio(options.portfolio).total
 
     def __call__(self, tries: Sequence[Obligation]) -> list[bool]:

@@ -109,14 +109,15 @@ def definitions_around(obligation: Obligation) -> tuple[list[Symbol], list[Symbo
     """
     near: dict[Symbol, None] = {}
     far: dict[Symbol, None] = {}
-    seen: set[Symbol] = set()
+    seen: dict[Symbol, bool] = {}
     stated = (obligation.goal, *(h.statement for h in obligation.hypotheses))
     todo = [(s, True) for term in terms_of(stated) for s in symbols_in(term)]
     while todo:
         symbol, direct = todo.pop(0)
-        if symbol in seen:
+        # A folded definition may lead to a symbol before an expanded one does.
+        if symbol in seen and (seen[symbol] or not direct):
             continue
-        seen.add(symbol)
+        seen[symbol] = direct
         definition = obligation.definitions.get(symbol)
         if symbol.kind is not Kind.DEFINED or definition is None:
             continue
@@ -124,7 +125,7 @@ def definitions_around(obligation: Obligation) -> tuple[list[Symbol], list[Symbo
             (near if direct else far)[symbol] = None
             direct = False
         todo.extend((s, direct) for s in symbols_in(definition.body))
-    return list(near), list(far), seen
+    return list(near), [symbol for symbol in far if symbol not in near], set(seen)
 
 
 def worth_expanding(definitions: Iterable[Symbol]) -> list[Symbol]:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.explain.citations.additions import (
     Addition,
@@ -21,15 +21,16 @@ from tlaverify.explain.citations.additions import (
     minimal_additions,
     with_additions,
 )
-from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import called
-from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.replace import terms_of
 from tlaverify.solvers.schedule.options import Options
+
+if TYPE_CHECKING:
+    from tlaverify.explain.counterexample.finite_search import Counterexample
 
 Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
 """Returns the status, such as "refuted" or "omitted", of each added fact that has a problem."""
@@ -45,6 +46,7 @@ _MAX_CANDIDATES: Final = 60
 """Candidates are tried with the prover, so only the most relevant ones are."""
 _CHUNK: Final = 12
 _CLOSEST_LEMMAS: Final = 2
+_UNCITED_STEPS: Final = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,6 +139,9 @@ def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool
 
     An uncited definition cannot, because the counterexample search expands all definitions.
     """
+    from tlaverify.explain.counterexample.finite_search import interpretation_of  # the hints do not need it
+    from tlaverify.models.evaluate.evaluate import truth
+
     if found is None:
         return True
     meaning = interpretation_of(found, obligation)
@@ -156,30 +161,56 @@ def first_hints(
     judge  as for ``missing_citations``.
     most   the largest number of candidates for each obligation.
     """
-    tries: list[tuple[Obligation, list[Addition]]] = []
-    for obligation in obligations:
-        near, _, reached = definitions_around(obligation)
-        own: list[Addition] = [*obligation.unused_assumptions]
-        facts = [f for f in _facts(obligation, reached) if f not in own]
-        # In a long proof, the earlier steps alone would take all places.
-        facts = [*dict.fromkeys([*facts[:2], *_select_closest_lemmas(obligation.goal, facts), *facts])]
-        # A definition of the library, such as Cardinality, is costly and seldom what a step lacks.
-        library = [s for s in near[: _CHUNK // 2] if s.scope in library_modules()]
-        first: list[Addition] = [*(s for s in near[: _CHUNK // 2] if s not in library), *facts]
-        others = _by_name([*first[: _CHUNK - len(library)], *library])
-        tries += [(obligation, lot) for lot in [*_own_assumption_groups(obligation, own), *others][:most]]
-    out: dict[str, MissingCitations] = {}
-    for obligation, lot in tries:
-        if obligation.id not in out and proved([with_additions(obligation, lot)])[0]:
-            enough = (
-                minimal_additions(obligation, lot, proved)
-                if any(isinstance(a, Symbol) for a in lot[1:])
-                else lot
-            )
-            problems = _problems_of(obligation, enough, judge)
-            if not _select_excluded_facts(problems):
-                out[obligation.id] = _name_citations(enough, problems, obligation)
-    return out
+    found = {o.id: find_sufficient(o, list_candidates(o)[:most], proved, judge) for o in obligations}
+    return {name: missing for name, missing in found.items() if missing}
+
+
+def list_candidates(obligation: Obligation, others: Sequence[Obligation] = ()) -> list[list[Addition]]:
+    """What one further citation may add, the likeliest first.  ``others`` are those of the same theorem."""
+    near, _, reached = definitions_around(obligation)
+    own: list[Addition] = [*obligation.unused_assumptions]
+    facts = [f for f in _facts(obligation, reached) if f not in own]
+    # A step that nothing cites was probably written for this one.
+    cited = {(h.name, h.place) for other in others for h in other.hypotheses}
+    steps = [f for f in facts if others and f.name.startswith("<")]
+    uncited = [f for f in steps if (f.name, f.place) not in cited][:_UNCITED_STEPS]
+    # In a long proof, the earlier steps alone would take all places.
+    facts = [*facts[:2], *_select_closest_lemmas(obligation.goal, facts), *facts]
+    # A definition of the library, such as Cardinality, is costly and seldom what a step lacks.
+    library = [s for s in near[: _CHUNK // 2] if s.scope in library_modules()]
+    # Proofs leave many constants folded on purpose, but few actions.
+    written = sorted((s for s in near if s.scope not in library_modules()), key=lambda s: -s.level)
+    first: list[Addition] = [*uncited, *written[: _CHUNK // 2], *facts]
+    first = list(dict.fromkeys(first))[: _CHUNK - len(library)]
+    every = dict.fromkeys([*first, *library, *written, *facts])
+    return [*_own_assumption_groups(obligation, own), *_by_name(every)]
+
+
+def find_sufficient(
+    obligation: Obligation, candidates: Iterable[list[Addition]], proved: Prover, judge: Judge | None
+) -> MissingCitations | None:
+    """The first candidate that proves the obligation, and that the judge does not exclude."""
+    for candidate in candidates:
+        if not proved([with_additions(obligation, candidate)])[0]:
+            continue
+        if any(isinstance(a, Symbol) for a in candidate[1:]):
+            candidate = minimal_additions(obligation, candidate, proved)
+        problems = _problems_of(obligation, candidate, judge)
+        if not _select_excluded_facts(problems):
+            return _name_citations(candidate, problems, obligation)
+    return None
+
+
+def try_expanding_enabled(obligation: Obligation, proved: Prover) -> MissingCitations | None:
+    """Suggest ExpandENABLED if the module can cite it, and if that proves the obligation."""
+    can_cite = obligation.names is not None and obligation.names.means("ExpandENABLED")
+    if not can_cite or "expandenabled" in obligation.backends:
+        return None
+    stated = terms_of((obligation.goal, *(h.statement for h in obligation.hypotheses)))
+    if not any(s.name == "ENABLED" for term in stated for s in symbols_in(term)):
+        return None
+    expanded = replace(obligation, backends=obligation.backends | {"expandenabled"})
+    return MissingCitations(("ExpandENABLED",), ()) if proved([expanded])[0] else None
 
 
 def _select_closest_lemmas(goal: Term, facts: Sequence[Hypothesis]) -> list[Hypothesis]:

@@ -82,6 +82,8 @@ def find_counterexample(
     candidates: int = 6,
     where: Open = LocalContext,
     work: int = _MAX_GATES,
+    *,
+    only_first: bool = False,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
@@ -90,6 +92,7 @@ def find_counterexample(
     where       opens contexts of Z3.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
+    only_first  whether to give up if the first scope has none.  It changes no counterexample that is found.
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
@@ -97,7 +100,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, where, work=work)
+            found = _search(obligation, scopes, budget, candidates, where, work=work, only_first=only_first)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -138,13 +141,14 @@ def _search(
     candidates: int,
     where: Open,
     work: int,
+    only_first: bool = False,
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
     return _FiniteSearch(
         obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
-    ).run(scopes, candidates)
+    ).run(scopes, candidates, only_first)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -166,7 +170,7 @@ class _FiniteSearch:
     where: Open
     work: int
 
-    def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
+    def run(self, scopes: Sequence[SearchBounds], candidates: int, only_first: bool) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
         ``candidates`` scopes from models."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
@@ -185,8 +189,8 @@ class _FiniteSearch:
                 found = self._in_scope(SkolemisedGoal((), (), goal), scope)
             except _TOO_LARGE:
                 too_large += [] if scope.free else [scope]
-                continue
-            if found is not None:
+                found = None
+            if found is not None or only_first:
                 return found
         opened = skolemise_goal(goal, definitions)
         base = free[-1] if free else scopes[0]

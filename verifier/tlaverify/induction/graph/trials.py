@@ -34,6 +34,7 @@ class CellTrials:
     roots    the folders with the modules that it extends.
     status   is called with a line about the progress.  It may raise KeyboardInterrupt.
     options  replace the prover's own.
+    in_series  as in ``Options``, for the first passes.
     """
 
     checker: Checker
@@ -42,6 +43,7 @@ class CellTrials:
     roots: tuple[Path, ...]
     status: Callable[[str], None] = lambda _: None
     options: Options | None = None
+    in_series: bool = False
 
     @property
     def prover(self) -> Prover:
@@ -61,7 +63,8 @@ class CellTrials:
         elif effort.encodings and not effort.portfolio:  # starting cvc5 takes longer than such an attempt
             options = replace(options, solvers=("z3",))
         # Many trials fail, and then the queries after the first failure need not be encoded.
-        return replace(effort.apply(options), trial=True)
+        options = replace(effort.apply(options), trial=True)
+        return replace(options, in_series=self.in_series and options.portfolio == "first")
 
     def check(self, obligations: Sequence[Obligation], effort: Effort) -> list[Result]:
         return self.checker.check(obligations, self.choose_options(effort))

@@ -122,9 +122,9 @@ class Workbench:
         return self.read(version.editor.apply(edits), (*version.changes, *changes))
 
     def learn(self, obligations: Sequence[Obligation], results: Sequence[Result]) -> None:
-        """Take over the proofs that the caller has for these obligations."""
+        """Take over the caller's proofs of these obligations, if ``verify check`` repeats them."""
         for obligation, result in zip(obligations, results, strict=True):
-            if result.proved:
+            if result.proved and not any(attempt.in_series for attempt in result.attempts):
                 self._checker.remember(obligation, self._full, result)
 
     def list_suspects(self, version: Version, step: str = "") -> list[Obligation]:

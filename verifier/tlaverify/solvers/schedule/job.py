@@ -13,7 +13,7 @@ from tlaverify.solvers.pool import Death, death
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
 from tlaverify.solvers.schedule.result import Attempt, Result, result_for
-from tlaverify.solvers.schedule.task import SOUGHT, Finished, Report, Started, Task, cost
+from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
 from tlaverify.solvers.schedule.wire import Sender, pickle_message
 from tlaverify.solvers.schedule.words import record_death, summary
@@ -141,6 +141,5 @@ class ObligationJob:
         return True
 
     def _give_up(self, verdict: Verdict) -> None:
-        self._prior = [attempt for attempt in self._prior if attempt != SOUGHT]
         work = sum(cost(a, load_driver(a.solver)) for a in self._prior if a.digest)
         self._report = Report(verdict, tuple(self._prior), 0.0, work=work)

@@ -34,6 +34,7 @@ class Options:
                 obligations.
     refuter     ``module:function``, called in the workers as ``refute(obligation)`` if no pass proves it; it
                 returns a checked counterexample or None.  Empty: do not search for one.
+                Among the quick passes, it gets the argument ``only_first``.
     parts       find out for which actions and conjuncts an unproved obligation holds.
     recheck     the share (0 to 1) of cached outcomes for which the solver is asked again.
     hints       use what is known of earlier proofs (``schedule.hints``): faster, and no verdict changes.
@@ -41,6 +42,7 @@ class Options:
     learn       find a hint for each obligation that has none.
     trial       the obligations often fail, so each query is asked before the next one is written.
                 The encoder then gets the argument ``on_query``.
+    in_series   the easy queries of one trial share a context of Z3, and bypass the cache (ADR 114).
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 
@@ -62,4 +64,5 @@ class Options:
     hint_files: tuple[str, ...] = ()
     learn: bool = False
     trial: bool = False
+    in_series: bool = False
     cluster: str = ""

@@ -22,6 +22,7 @@ class Attempt:
     digest    sha256 of the query's text, hexadecimal.
     cached    the outcome came from the cache.
     cause     the reason in ``note`` as an enumeration value.
+    in_series  the solver had seen earlier queries of the trial, so a new context may not repeat the outcome.
     """
 
     name: str
@@ -35,6 +36,7 @@ class Attempt:
     note: str = ""
     cached: bool = False
     cause: Cause = Cause.NONE
+    in_series: bool = False
 
     @property
     def weakened(self) -> bool:

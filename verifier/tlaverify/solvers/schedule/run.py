@@ -166,7 +166,7 @@ def _results_in_rounds(
     first = (replace(goal, quick=on_postponed is not None) for goal in goals.values())
     for number, result in _results(first, pool.workers(), plan):
         if result.verdict == POSTPONED:
-            postponed[keys[number]] = replace(goals[keys[number]], prior=result.attempts)
+            postponed[keys[number]] = goals[keys[number]]
         else:
             yield keys[number], result
     if postponed and on_postponed is not None:

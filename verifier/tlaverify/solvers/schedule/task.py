@@ -11,6 +11,7 @@ import traceback
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
+from itertools import count
 from pathlib import Path
 from typing import Final, cast
 
@@ -64,10 +65,12 @@ _OUT_OF_MEMORY_SECONDS: Final = 4.0
 _QUICK_SECONDS: Final = 0.1
 """Once a query has used up its budget, the next ones probably will.  A pass with more is then a long one."""
 
+_SERIES_SECONDS: Final = 0.04
+"""Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
+_SERIES_NUMBERS: Final = count(1)
+
 POSTPONED: Final = Unknown("postponed")
 """The answer to a quick task that needs a long pass.  The caller must ask again."""
-SOUGHT: Final = Attempt("no counterexample", "finite")
-"""Among the prior attempts of a task: the quick task has searched for a counterexample already."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,6 +181,7 @@ class PortfolioRun:
     wasted   by family of encodings, nominal seconds for those that were given up as too large.
     sought   the search for a counterexample has run.
     hinting  the use of hints.
+    series   the number of the context that the easy queries share; 0 if there is none.
     """
 
     tools: Tools
@@ -195,14 +199,16 @@ class PortfolioRun:
     sought: bool = False
     encode_seconds: float = 0.0
     hinting: Hinting = field(init=False)
+    series: int = 0
 
     def __post_init__(self) -> None:
         died = any(a.name == HINT for a in self.prior)
         self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
+        if self.tools.plan.in_series and self.tools.plan.timeout is None and not self.prior:
+            self.series = next(_SERIES_NUMBERS)
 
     def run(self, quick: bool = False) -> Report:
-        self.sought = SOUGHT in self.prior
-        self.attempts.extend(a for a in self.prior if a.name != HINT and a != SOUGHT)
+        self.attempts.extend(a for a in self.prior if a.name != HINT)
         for attempt in self.attempts:
             self._count(attempt)
             if attempt.outcome is None and attempt.note:
@@ -212,7 +218,10 @@ class PortfolioRun:
         verdict: Verdict | None = None
         for step in self.tools.plan.portfolio.passes:
             if quick and not self.prior and self._is_long(step):
-                return Report(POSTPONED, (SOUGHT,) if self.sought else (), self.encode_seconds)
+                # A search that succeeds mostly does so in its first scope.  One that fails takes long.
+                if step.kind != "finite" or not (verdict := self._search_counterexample(only_first=True)):
+                    return Report(POSTPONED, (), self.encode_seconds)
+                break
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
                 self._learn_pass(step, verdict)
@@ -232,7 +241,7 @@ class PortfolioRun:
         )
 
     def _is_long(self, step: Pass) -> bool:
-        return self.sought or (step.budget > _QUICK_SECONDS and any(self.asked.values()))
+        return step.kind == "finite" or (step.budget > _QUICK_SECONDS and any(self.asked.values()))
 
     def _pass(self, step: Pass) -> Verdict | None:
         if step.after_budget and not any(self.asked.values()) and self._has_ordinary_pass():
@@ -286,12 +295,12 @@ class PortfolioRun:
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
-    def _search_counterexample(self) -> Refuted | None:
+    def _search_counterexample(self, only_first: bool = False) -> Refuted | None:
         """Search for a counterexample, at most once; not if a bug in this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True
-        counterexample = self._counterexample()
+        counterexample = self._counterexample(only_first)
         return None if counterexample is None else Refuted(counterexample)
 
     def _temporal(self, step: Pass) -> Verdict | None:
@@ -388,6 +397,12 @@ class PortfolioRun:
         attempt = Attempt(
             step.name, query.encoding, step.solver, query.part, query.parts, budget=units, digest=mark
         )
+        if self.series and (outcome := self._ask_in_series(step, query, seconds)):
+            # A message to the parent would take a tenth of the query's time.
+            self.attempts.append(replace(attempt, outcome=outcome, in_series=True))
+            self._count(self.attempts[-1])
+            return outcome, units
+        self.series = 0  # the other queries are probably as hard
         self.progress(Started(attempt), hang_timeout(seconds, self.tools.plan.timeout))
         outcome, kept = self._outcome(step, query, units)
         note = disagreement(kept, outcome) if kept is not None and kept is not outcome else ""
@@ -397,14 +412,20 @@ class PortfolioRun:
         self._count(attempt)
         return outcome, units
 
-    def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
-        """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
-        plan = self.tools.plan
+    def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
+        """None if the query needs a context of its own.  A cache hit would change what the context holds."""
+        units = self.tools.plan.drivers[step.solver].units(min(seconds, _SERIES_SECONDS))
+        request = replace(self._make_request(step, query, units), shared=True, series=self.series)
         try:
             engine = self.tools.engine(step.solver)
-        except Exception as problem:
-            return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
-        request = Request(
+        except Exception:  # the ordinary query reports it
+            return None
+        outcome = engine.ask(request)
+        return outcome if outcome.answer is Answer.UNSAT or outcome.cause is Cause.INCOMPLETE else None
+
+    def _make_request(self, step: Pass, query: Query, units: int) -> Request:
+        plan = self.tools.plan
+        return Request(
             query.text,
             budget=units,
             seed=plan.seed + step.seed,
@@ -412,6 +433,15 @@ class PortfolioRun:
             timeout=plan.timeout,
             memory=plan.memory,
         )
+
+    def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
+        """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
+        plan = self.tools.plan
+        try:
+            engine = self.tools.engine(step.solver)
+        except Exception as problem:
+            return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
+        request = self._make_request(step, query, units)
         key, kept = "", None
         if plan.cache is not None:
             key = request_key(request, plan.drivers[step.solver], engine.version)
@@ -478,7 +508,8 @@ class PortfolioRun:
             self.encode_seconds -= time.process_time() - started
             if answer is None or answer[0].answer is not Answer.UNSAT:
                 raise _PassFailed
-            self.progress(Started(Attempt(step.name, step.encoding)), ENCODER_TIMEOUT_S)
+            if not self.series:
+                self.progress(Started(Attempt(step.name, step.encoding)), ENCODER_TIMEOUT_S)
 
         return self.tools.encode_gradually(self.obligation, step.encoding, ask)
 
@@ -524,14 +555,15 @@ class PortfolioRun:
         budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
         return Unknown(summary(self.attempts), budget, seconds, outcomes)
 
-    def _counterexample(self) -> object | None:
+    def _counterexample(self, only_first: bool) -> object | None:
         """A checked counterexample, if one is wanted and found."""
         name = self.tools.plan.refuter
         if not name or any(a.name == _REFUTER for a in self.prior):
             return None
         self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
         try:
-            return self.tools.function(name)(self.obligation)
+            refute = self.tools.function(name)
+            return refute(self.obligation, only_first=True) if only_first else refute(self.obligation)
         except Exception:
             return None  # a defect here must not hide the failure itself
 

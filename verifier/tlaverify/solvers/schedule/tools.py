@@ -24,7 +24,7 @@ class Plan:
 
     ``drivers`` belong to the passes of the portfolios.  ``timeout``, ``memory`` and ``recheck`` are as in
     Options.
-    ``hints``, ``hint_files``, ``learn`` and ``trial`` are as in Options.
+    ``hints``, ``hint_files``, ``learn``, ``trial`` and ``in_series`` are as in Options.
     ``parts`` is the portfolio for the parts of an unproved obligation; None if they are not wanted.
     """
 
@@ -43,6 +43,7 @@ class Plan:
     hint_files: tuple[str, ...] = ()
     learn: bool = False
     trial: bool = False
+    in_series: bool = False
 
 
 def plan_of(options: Options, cache: Cache | None = None) -> Plan:
@@ -69,6 +70,7 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
         hint_files=options.hint_files,
         learn=options.learn,
         trial=options.trial,
+        in_series=options.in_series,
     )
 
 

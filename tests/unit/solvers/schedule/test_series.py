@@ -1,0 +1,39 @@
+"""The queries of one trial share a context, but no two trials do (ADR 114)."""
+
+from pathlib import Path
+
+from tlaverify.language.semantics.load import load_module
+from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+STEPS = r"""---- MODULE Steps ----
+EXTENDS Integers
+VARIABLES x, y
+Inv == x \in Nat /\ y \in Nat /\ x <= y
+Up == x' = x + 1 /\ y' = y + 2
+Catch == x < y /\ x' = x + 1 /\ y' = y
+Pass == x' = x + 1 /\ y' = y
+THEOREM True == Inv /\ (Up \/ Catch) => Inv' BY DEF Inv, Up, Catch
+THEOREM False == Inv /\ (Up \/ Catch \/ Pass) => Inv' BY DEF Inv, Up, Catch, Pass
+====
+"""
+
+
+def test_verdict_and_work_depend_on_neither_earlier_trials_nor_the_cache(tmp_path: Path) -> None:
+    (tmp_path / "Steps.tla").write_text(STEPS, encoding="utf-8")
+    program = load_module(tmp_path / "Steps.tla")
+    true, false = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
+    options, cache = (
+        Options(jobs=1, portfolio="first", trial=True, in_series=True),
+        SqliteCache(tmp_path / "kept"),
+    )
+    first, second = (
+        run_or_raise([true, false], options, cache=cache),
+        run_or_raise([false, true], options, cache=cache)[::-1],
+    )
+    cache.close()
+    assert [result.proved for result in first] == [True, False]
+    assert [attempt.in_series for attempt in first[0].attempts] == [True, True]
+    assert [(r.proved, r.work) for r in first] == [(r.proved, r.work) for r in second]
