@@ -69,7 +69,7 @@ def list_images(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) 
     r"""The values of e in ``{e : x \in S}``, and the condition that they are all."""
     columns = [grounder.list_elements(domain) for domain in ground_domains(grounder, term, env, frame)]
     images: Elements = []
-    for row, guard in _list_rows(grounder, [elements for elements, _ in columns]):
+    for row, guard in list_rows(grounder, [elements for elements, _ in columns]):
         images.append((or_undefined(grounder.value(term.body, bind_row(term, row, env), frame)), guard))
     return images, grounder.circuit.and_(defined for _, defined in columns)
 
@@ -84,7 +84,7 @@ def ground_function(
 ) -> Symbolic | None:
     """``[x \\in S |-> e]``.  In a recursive definition, e calls the function ``itself``."""
     columns = [grounder.list_keys(domain) for domain in ground_domains(grounder, term, env, frame)]
-    rows = _list_rows(grounder, [list(keys.items()) for keys, _ in columns])
+    rows = list_rows(grounder, [list(keys.items()) for keys, _ in columns])
     arguments: dict[Value, tuple[Value, ...]] = {row[0] if len(row) == 1 else row: row for row, _ in rows}
     domain = dict(zip(arguments, (guard for _, guard in rows), strict=True))
     table: dict[Value, Symbolic | None] = {}
@@ -116,7 +116,7 @@ def bind_row(term: Bind, row: Sequence[Symbolic], env: Env) -> Env:
     return {**env, **{bound.symbol: value for bound, value in zip(term.bounds, row, strict=True)}}
 
 
-def _list_rows(
+def list_rows(
     grounder: Grounder, columns: Sequence[Sequence[tuple[T, Lit]]]
 ) -> list[tuple[tuple[T, ...], Lit]]:
     if prod(map(len, columns)) > MAX_COMBINATIONS:

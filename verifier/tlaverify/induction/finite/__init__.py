@@ -4,5 +4,6 @@
 ``states``    an unknown state that satisfies the invariant.
 ``models``    the search for a small model of a circuit that the evaluator confirms.
 ``cells``     whether an action preserves a conjunct.
+``errors``    whether the proved invariants exclude evaluation errors.
 ``unroll``    bounded model checking.
 """

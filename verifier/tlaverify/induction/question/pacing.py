@@ -56,7 +56,7 @@ class PacedExploration:
         self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += get_seconds_spent() - began
         self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
-        if not self._is_unfinished():  # the checks of a finished model may have the user's whole limit
+        if not self.is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states
         return True
 
@@ -67,7 +67,7 @@ class PacedExploration:
 
     def list_notes(self) -> tuple[Diagnostic, ...]:
         """A note if the work has ended the exploration before the limit on states did."""
-        if self.limit >= self._max_states or not self._is_unfinished():
+        if self.limit >= self._max_states or not self.is_unfinished():
             return ()
         name, extent = self._exploration.model.name, self._exploration.coverage.extent
         message = f"only {extent} of the model in {name} were explored"
@@ -76,7 +76,7 @@ class PacedExploration:
         )
         return (Diagnostic("weak-check", message, severity="note", hints=(hint,)),)
 
-    def _is_unfinished(self) -> bool:
+    def is_unfinished(self) -> bool:
         checker = self._exploration.checker
         return checker is not None and checker.needs_states
 

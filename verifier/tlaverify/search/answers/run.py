@@ -81,6 +81,8 @@ _EAGER_SECONDS: Final = 4.0
 """For so long, the exploration takes turns with the searches.  Most bugs have shown by then."""
 _SECONDS_BEFORE_PASSING: Final = 10.0
 """A run that may pass explores longer, because a proof says nothing about undefined values."""
+_SMALL_MODEL_SECONDS: Final = 0.3
+"""A circuit that excludes such values takes about as long, so a smaller model is explored to its end."""
 _SEARCH_WEIGHT: Final = 4
 """All searches together get four times its time, because most bugs lie in its first states."""
 _FEW_CHECKS: Final = 4
@@ -267,13 +269,13 @@ class _Session:
         only_named = self._question.properties and len(invariants) == len(self._checks)
         first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
         self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
-        # An early proof must not hide an error in the model.
-        self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
+        if may_fail := not self._excludes_errors():  # an early proof must not hide an error in the model
+            self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
         if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
             self._warn(self._search.context.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
-        if may_pass and not only_named:
+        if may_pass and may_fail and not only_named:
             self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
@@ -283,6 +285,25 @@ class _Session:
             self._check_small(check)
         if self._proofs:
             self._check_vacuity()
+
+    def _excludes_errors(self) -> bool:
+        """Whether proofs cover all invariants, and show that no further state has an evaluation error."""
+        checks = [check for check in self._checks if check != DEADLOCK]
+        covered = [c for c, proof in self._proofs.items() if c.kind is CheckKind.INVARIANT and not proof.gap]
+        # Only the whole graph shows that no behaviour is fair.
+        if not covered or set(checks) != set(covered) or self._subject.system.fairness:
+            return False
+        self._explore(self._max_states, _SMALL_MODEL_SECONDS)
+        if self._exploration is None or not self._paced.is_unfinished():
+            return False
+        from tlaverify.induction.finite.errors import excludes_errors
+
+        rows = (row for check in checks for row in self._attempts[check].checked.proof.graph.rows.values())
+        proved, formulas = (
+            dict.fromkeys(row.formula for row in rows),
+            [c.formula for c in checks if c.formula],
+        )
+        return excludes_errors(self._exploration, proved, formulas, self._prover.pool)
 
     def _finish_exploration(self, exploration: Exploration, spent: float) -> None:
         """Explore for the checks that no proof covers, with what the searches have left of the budget."""
@@ -396,6 +417,7 @@ class _Session:
             # In a large system, a second search costs too much.
             assumes_switches=not self._question.assumed and is_large(self._subject.system),
         )
+        context.trials = replace(context.trials, in_series=True)
         return InvariantSearch(
             context,
             explored=self._list_explored_states,
