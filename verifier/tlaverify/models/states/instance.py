@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cached_property
@@ -368,6 +369,15 @@ class Instance:
             yield
         finally:
             self._writer.names["step"], self._meaning.answers = before
+
+    @contextmanager
+    def charging(self, operation: Operation) -> Iterator[None]:
+        """Inside the ``with``, iterations have no limit, but the meter counts those of long evaluations."""
+        before, self._writer.names["step"] = self._writer.names["step"], steps(sys.maxsize, operation)
+        try:
+            yield
+        finally:
+            self._writer.names["step"] = before
 
     @contextmanager
     def trying(self, count: int) -> Iterator[None]:

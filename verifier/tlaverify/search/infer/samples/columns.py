@@ -102,7 +102,8 @@ class Columns:
         charge(Operation.LEARNER_NODE, len(rows))
         try:
             column = self._compile_formula(atom.term, slots, len(slots))
-            found = [column(row) for row in rows]
+            with self._instance.charging(Operation.EVALUATION):  # nested loops may take seconds
+                found = [column(row) for row in rows]
         except UNDEFINED:
             found = [(0, self.all)]
         if any(undefined & self.all for _, undefined in found):  # the whole can have a value nevertheless

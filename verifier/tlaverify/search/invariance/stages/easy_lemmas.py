@@ -5,44 +5,37 @@ They exclude none of the goal's counterexamples so far, but the lemmas that a pe
 
 from __future__ import annotations
 
+from contextlib import suppress
+from itertools import islice
 from typing import Final
 
-from tlaverify.induction.finite.constants import choose_constants
-from tlaverify.induction.finite.decider import CellDecider, CellDecision
-from tlaverify.induction.graph.cells import WHOLE, CellKey
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Str, Term, is_builtin
 from tlaverify.models.systems.houdini import houdini
-from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.infer.mining.support import OutOfTime
+from tlaverify.search.invariance.stages.from_cells import MANY_VARIABLES, find_search
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_CONJECTURES: Final = 40
 _MAX_LEMMAS: Final = 8
+_SECONDS: Final = 2.0
+"""The budget is spent by now, so this must stay short."""
 
 
-def find_easy_lemmas(run: InferenceRun, mine: Mine) -> list[Term]:
-    """Those that are inductive for small constants (Houdini).  They are not proved."""
-    system, typing = run.problem.system, run.problem.typing
-    if len(typing.types) < len(system.variables):
-        return []
-    related = (formula for formula, variables in mine.conjectures.variables.items() if len(variables) > 1)
-    shortest = sorted(
-        filter(mine.is_true, filter(_is_plain, related)), key=lambda formula: len([*subterms(formula)])
-    )
-    candidates = {f"Lemma{number}": formula for number, formula in enumerate(shortest[:_MAX_CONJECTURES])}
-    constants = choose_constants(system, None, typing.formula, only_model=False)
-    decider = CellDecider(system, constants, run.shared.proved.prover.trials.prover)
-
-    def list_failing(kept: list[str]) -> set[str]:
-        invariant = {WHOLE: typing.formula, **{name: candidates[name] for name in kept}}
-        keys = [CellKey(name, column) for name in kept for column in range(len(system.actions) + 1)]
-        found: dict[CellKey, CellDecision] = {}
-        decider.decide(invariant, keys, found.__setitem__, is_brief=True, cuts_numbers=True)
-        return {
-            key.conjunct for key in keys if key not in found or found[key].meaning or found[key].answer.reason
-        }
-
-    return [candidates[name] for name in houdini(candidates, list_failing)][:_MAX_LEMMAS]
+def find_easy_lemmas(run: InferenceRun) -> list[Term]:
+    """Those that are inductive for fixed constants (Houdini), if that is cheap.  They are not proved."""
+    with suppress(OutOfTime, *TOO_LARGE):
+        search = find_search(run)
+        if search and (search.preparation or len(run.problem.system.variables) <= MANY_VARIABLES):
+            related = (f for f, variables in search.mine.conjectures.variables.items() if len(variables) > 1)
+            shortest = sorted(filter(_is_plain, related), key=lambda formula: len([*subterms(formula)]))
+            candidates = list(islice(filter(search.mine.is_true, shortest), _MAX_CONJECTURES))
+            search.deadline = get_seconds_spent() - search.preparation + _SECONDS
+            kept = houdini(candidates, lambda left: {f for f in left if not search.holds_with(left, f)})
+            return kept[:_MAX_LEMMAS]
+    return []
 
 
 def _is_plain(formula: Term) -> bool:

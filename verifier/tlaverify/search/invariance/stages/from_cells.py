@@ -20,8 +20,9 @@ from tlaverify.induction.problem.families import guess_family_facts
 from tlaverify.induction.problem.types import Typing
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Symbol, Term, builtin, conjunction, is_builtin, ref
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.strategy import STRATEGIES
@@ -37,7 +38,7 @@ _SECONDS: Final = 4.0
 """After so many nominal seconds, a goal gets no further proposal."""
 _MAX_WASTE: Final = 5.0
 """After so many without a proof, the other goals of the model skip this source."""
-_MANY_VARIABLES: Final = 15
+MANY_VARIABLES: Final = 15
 """With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
 """The name of this source."""
@@ -62,7 +63,8 @@ def should_decide_cells_late(run: InferenceRun) -> bool:
 def _is_large_or_counts(run: InferenceRun) -> bool:
     goals, system = conjunction([run.problem.goal, *run.problem.related]), run.problem.system
     # The learner states the number of processes at some labels in a form that is much easier to prove.
-    has_plain_count = any(list_counted_sets(goals, system.definitions)) and not find_uses(goals, system)
+    counted = (unfold_head(members, system.own) for members in list_counted_sets(goals, system.definitions))
+    has_plain_count = any(isinstance(members, Bind) for members in counted) and not find_uses(goals, system)
     adds = any(symbol.name in ("+", "-") for symbol in symbols_in(system.next, system.own))
     return run.is_large or (adds and not has_plain_count)
 
@@ -78,7 +80,7 @@ def propose_from_cells(run: InferenceRun, is_second_round: bool) -> Proposals[No
     run.on_status("choosing lemmas for fixed constants")
     try:
         with suspend_checkpoints():
-            if search := _find_search(run):
+            if search := find_search(run):
                 yield from _take_turn(run, search, is_second_round)
     except TOO_LARGE:
         shared.note_waste(CELLS, inf)
@@ -109,7 +111,7 @@ def _has_hard_types(run: InferenceRun, search: SupportSearch) -> bool:
         return True
     types = _choose_types(run, search).formula
     return not search.is_allowed(types) or (
-        len(system.variables) > _MANY_VARIABLES and not search.holds_with(search.mine.written, types)
+        len(system.variables) > MANY_VARIABLES and not search.holds_with(search.mine.written, types)
     )
 
 
@@ -162,7 +164,7 @@ def _revise_until_proved(run: InferenceRun, search: SupportSearch, with_clauses:
             run.shared.note_waste(CELLS, _MAX_WASTE / 2)  # the next choice is mostly as hard to prove
 
 
-def _find_search(run: InferenceRun) -> SupportSearch | None:
+def find_search(run: InferenceRun) -> SupportSearch | None:
     """None if the model has no circuit.  Raises one of TOO_LARGE when it finds that out."""
     shared, problem = run.shared, run.problem
     if shared.support is None and problem.typing.missing is None and (mine := run.find_quick_mine()):

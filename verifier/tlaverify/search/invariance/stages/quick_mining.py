@@ -40,7 +40,8 @@ def propose_own_domains(run: InferenceRun) -> Proposals[None]:
     mine = _find_mine(run)
     if mine is None or not _may_need_no_types(run, mine):
         return
-    yield from propose_domains(run, mine, Depth.GLANCE)
+    with suspend_checkpoints():  # or another goal would begin its long attempts halfway
+        yield from propose_domains(run, mine, Depth.GLANCE)
     if not find_folds([mine.system.next], mine.system):
         return
     # The type of a recursively computed value is seldom proved, so lemmas go without it, too.

@@ -41,9 +41,8 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
         step, lemmas = found.open, [*known, *(lemma.formula for lemma in found.lemmas)]
         if step is None or not step.way.actions:
             step = _splice_open_step(run, lemmas) or step
-        mine = run.shared.mine or run.find_quick_mine()
         if run.shared.easy_lemmas is None:
-            run.shared.easy_lemmas = find_easy_lemmas(run, mine) if mine else []
+            run.shared.easy_lemmas = find_easy_lemmas(run)
         return replace(
             found,
             easy=tuple(model.whole.name_formula(formula, "Lemma") for formula in run.shared.easy_lemmas),
