@@ -1,4 +1,4 @@
-"""What keeps the search on its way: symmetry, units, single conjuncts, directed refutation, any order."""
+"""What keeps the search on its way: symmetry, units, single conjuncts, any order."""
 
 from __future__ import annotations
 
@@ -22,7 +22,6 @@ from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.grammar.conjuncts import propose_guards
 from tlaverify.search.infer.grammar.from_types import propose_from_types
 from tlaverify.search.infer.grammar.units import AbstractTypes
-from tlaverify.search.infer.learn.directed import find_violating_state
 from tlaverify.search.infer.samples.sample import Sample
 
 TEXT = r"""---- MODULE Logs ----
@@ -79,7 +78,7 @@ def test_each_conjunct_under_a_quantifier_is_an_atom(problem: Problem) -> None:
     assert not any("/\\" in text for text in found)
 
 
-def test_a_lemma_that_is_true_by_chance_is_refuted(problem: Problem) -> None:
+def test_a_further_state_refutes_a_lemma_that_is_true_by_chance(problem: Problem) -> None:
     instance, bounds = small_instances(problem.system, 2)[0], StateBounds((0, 1, 2), 3, 1)
     states = [s for s in instance.explore(100, bounds).states if not s[3]]
     sample = Sample(instance, states, False, bounds)
@@ -87,10 +86,8 @@ def test_a_lemma_that_is_true_by_chance_is_refuted(problem: Problem) -> None:
     atoms = [Atom(i, term, (), (), 0) for i, term in enumerate(terms)]
     sample.extend(atoms)
     chance, true = (Lemma((), (), [Literal(a, (), True) for a in (atoms[0], other)]) for other in atoms[1:])
-    assert chance.holds_in(sample) and find_violating_state(true, sample) is None
-    state = find_violating_state(chance, sample)
-    assert state is not None
-    sample.add(state)
+    assert chance.holds_in(sample)
+    sample.add(*(s for s in instance.explore(1_000, bounds).states if s[3]))
     assert not chance.holds_in(sample) and true.holds_in(sample)
 
 

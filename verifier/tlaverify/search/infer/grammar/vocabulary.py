@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
 from tlaverify.induction.problem.atoms import Atom, Template, normalise
-from tlaverify.induction.problem.definedness import Definedness
-from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.kernel.term import Term
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.search.infer.samples.columns import Columns
@@ -18,8 +15,6 @@ from tlaverify.search.infer.samples.sample import Sample
 
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others.  It lies above all real tiers."""
-_MAX_CONDITIONS: Final = 2
-"""The conditions under which an atom has a value become part of it.  More would make lemmas unreadable."""
 _MAX_GROUND: Final = (15, 15, 22.5, 22.5)
 """The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom.
 
@@ -43,9 +38,6 @@ class AtomTable:
         self._samples: Final = list(samples)
         self._trials: Final = [_make_columns(s, t) for s, t in zip(samples, trials, strict=True)]
         self._ground = [0] * len(samples)
-        system = samples[0].instance.system
-        numbers = builtin("Int" if system.module.scope.lookup("Int") else "Nat")
-        self._definedness: Final = Definedness(system.definitions, numbers)
         self._seen: Final[set[Any]] = set()
         self._by_formula: Final[dict[tuple[Term, tuple[Term, ...]], Atom]] = {}
 
@@ -62,8 +54,7 @@ class AtomTable:
             atom = Atom(
                 len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
             )
-            if self._fits(atom) and (admitted := self._admit(atom)) is not None:
-                atom = admitted
+            if self._fits(atom) and self._is_new(atom):
                 self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
                 self.atoms.append(atom)
                 self._by_formula[atom.term, sorts] = atom
@@ -131,24 +122,12 @@ class AtomTable:
             n <= self._max_instances and n + old <= most for n, old in zip(counts, self._ground, strict=True)
         )
 
-    def _admit(self, atom: Atom) -> Atom | None:
-        """The atom if it is new. If it lacks a value in some state, it gets the conditions for having one."""
-        with suppress(*UNDEFINED):
-            return atom if self._is_new(atom) else None
-        with suppress(*UNDEFINED):
-            needed: list[Term] = []
-            values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self._samples, strict=True)]
-            for condition in conjuncts(self._definedness.state_condition(atom.term)):
-                partial = replace(atom, term=conjunction([*needed, condition]))
-                if (fewer := [t.compute(partial) for t in self._trials]) != values:
-                    needed, values = [*needed, condition], fewer
-            atom = replace(atom, term=conjunction([*needed, atom.term]), tier=max(atom.tier, 1))
-            return atom if 0 < len(needed) <= _MAX_CONDITIONS and self._is_new(atom) else None
-        return None
-
     def _is_new(self, atom: Atom) -> bool:
-        """Raises one of UNDEFINED."""
-        values = [(t.compute(atom), t.all) for t in self._trials]
+        """False also if it lacks a value in some state.  Mining finds the lemmas that guard such terms."""
+        try:
+            values = [(t.compute(atom), t.all) for t in self._trials]
+        except UNDEFINED:
+            return False
         if all(v in (0, full) for found, full in values for v in found):
             return False
         same = tuple(frozenset(found) for found, _ in values)

@@ -23,7 +23,6 @@ from tlaverify.search.infer.cti.oracle import CTI, Consecution, CtiOracle
 from tlaverify.search.infer.cti.refusal import TOO_LARGE
 from tlaverify.search.infer.grammar.call_stacks import guess_call_stacks
 from tlaverify.search.infer.grammar.windows import guess_windows
-from tlaverify.search.infer.learn.directed import find_violating_state
 from tlaverify.search.infer.learn.labels import widen_labels
 from tlaverify.search.infer.learn.learner import SynthesisState
 from tlaverify.search.infer.learn.proof_graph import (
@@ -220,8 +219,8 @@ class Synthesis:
             candidates = learner.propose_candidates(cti, state)
         if candidates:
             narrow = self._choose(candidates, cti)
-            if narrow is not None and not self._refute(lemma := self._widen(narrow)):
-                if lemma is not narrow:
+            if narrow is not None:
+                if (lemma := self._widen(narrow)) is not narrow:
                     state.lemmas = [x for x in state.lemmas if not self._subsumes(lemma, x)]
                 state.lemmas.append(lemma)
                 self._learned_for[lemma] = cti.target
@@ -295,16 +294,6 @@ class Synthesis:
         """Whether the other lemma says the same about fewer labels."""
         similar = lemma.sorts == other.sorts and len(lemma.literals) == len(other.literals)
         return similar and all(o.can_express(other) and o.implies(lemma, other) for o in self.oracles)
-
-    def _refute(self, lemma: Lemma) -> bool:
-        """Search for a reachable state that falsifies the lemma. If there is one, add it to its sample."""
-        for sample in dict.fromkeys(self.state.samples):
-            if not sample.complete and (state := find_violating_state(lemma, sample)) is not None:
-                sample.add(state)
-                self.state.banned.add(lemma)
-                self.state.restart(x for x in self.state.lemmas if x.holds_in(sample))
-                return True
-        return False
 
     def _drop_misread(self, cti: CTI) -> None:
         """Ban the lemmas that the circuit takes for true although they are false in the CTI's state."""

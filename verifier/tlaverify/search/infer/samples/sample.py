@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from itertools import islice, product
+from itertools import product
 from math import prod
 from operator import itemgetter
 from typing import Any, Final
@@ -15,13 +15,11 @@ from tlaverify.kernel.term import Symbol, Term, is_builtin_of
 from tlaverify.models.states.bounds import StateBounds
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import UNDEFINED, NotExplored
+from tlaverify.models.states.problems import UNDEFINED
 from tlaverify.search.infer.samples.columns import Columns, append_columns
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
-_MAX_SUCCESSORS: Final = 300
-"""An action that picks a subset has exponentially many successors."""
 _SOME: Final = 50
 _FEW: Final = 4
 """The numbers of states in which a predicate is tried first.  Most false predicates fail at once."""
@@ -115,7 +113,6 @@ class Sample:
         self._elements: Final[dict[Term, tuple[Any, ...]]] = {}
         self._found = Columns(instance, self.states, self.list_elements)
         self._groups: Final[dict[tuple[int, ...], _Group]] = {}
-        self._successors: Final[dict[State, list[State]]] = {}
 
     def add(self, *states: State) -> None:
         """Add states that all lemmas must admit."""
@@ -126,21 +123,6 @@ class Sample:
         self.states.extend(states)
         self.all = (1 << len(self.states)) - 1
         self._found = Columns(self.instance, self.states, self.list_elements)
-
-    def list_successors(self, state: State) -> list[State]:
-        """The first successors of a state within the bounds; none if the evaluator fails."""
-        if state not in self._successors:
-            try:
-                found = dict.fromkeys(islice(self.instance.successors(state), _MAX_SUCCESSORS))
-            except NotExplored:
-                found = {}
-            self._successors[state] = list(filter(self.bounds, found))
-        return self._successors[state]
-
-    def holds(self, bit: int, state: State) -> bool:
-        """Whether one ground atom holds in a state."""
-        atom, elements = self.ground[bit]
-        return _holds(self.instance.predicate(atom.term, atom.parameters), state, elements)
 
     def list_elements(self, sort: Term) -> tuple[Any, ...]:
         """The elements of a constant set; for Nat and Int, the numbers in ``bounds.wider``."""
