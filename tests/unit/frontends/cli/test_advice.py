@@ -140,12 +140,12 @@ def test_a_suggested_step_may_cite_a_theorem(loaded: str, tmp_path: Path) -> Non
 
 
 def check_text(
-    loaded: str, folder: Path, body: str, selector: str = "M.tla"
+    loaded: str, folder: Path, body: str, selector: str = "M.tla", *flags: str
 ) -> subprocess.CompletedProcess[str]:
     (folder / "M.tla").write_text(
         f"---- MODULE M ----\nEXTENDS Naturals, TLAPS\n{body}\n====\n", encoding="utf-8"
     )
-    command = [loaded, "check", selector, "--no-cache", "--jobs", "1"]
+    command = [loaded, "check", selector, "--no-cache", "--jobs", "1", *flags]
     return subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=300, check=False)
 
 
@@ -171,3 +171,16 @@ def test_an_unchecked_early_hint_is_withdrawn_if_its_fact_is_false(loaded: str, 
     assert "add: Two (but Two is not checked yet)" in done.stderr
     assert done.returncode == 11 and "add: Two" not in done.stdout
     assert "add: Two" not in check_text(loaded, tmp_path, text).stderr
+
+
+def test_a_small_counterexample_comes_before_a_hint(loaded: str, tmp_path: Path) -> None:
+    text = "CONSTANT S\nLEMMA Bad == S # {} OBVIOUS\nTHEOREM T == \\E a \\in S : TRUE OBVIOUS"
+    done = check_text(loaded, tmp_path, text, "M!T")
+    assert done.returncode == 10 and "add: Bad" not in done.stderr
+
+
+def test_a_hint_does_not_rely_on_a_solver_that_was_left_out(loaded: str, tmp_path: Path) -> None:
+    text = "CONSTANT c\nLEMMA Junk == c = c OBVIOUS\n"
+    text += "THEOREM T == c \\in Nat => \\A a \\in Nat : c*c + a*a >= 2*a*c OBVIOUS"
+    done = check_text(loaded, tmp_path, text, "M.tla", "--solver", "cvc5", "--budget", "0.2")
+    assert done.returncode == 11 and "add: Junk" not in done.stdout + done.stderr

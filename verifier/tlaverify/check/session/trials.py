@@ -15,6 +15,7 @@ from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _CACHE_KIND: Final = "tries"
+_PLAIN: Final = "typed-def"
 _AT_ONCE: Final = 4
 """The number of tries between two looks at the budget.  It must not depend on the number of workers."""
 
@@ -36,13 +37,15 @@ class Trials:
         is_plain: bool = False,
     ) -> None:
         self._options, self._pool, self._memory = probing(options), pool, memory
-        if is_plain:  # the first pass of "first" has half the budget of that of "probe"
+        # A solver that the step itself did not get may need no citation, and then every one seems to help.
+        is_allowed = "z3" in options.solvers and (options.encodings is None or _PLAIN in options.encodings)
+        if is_plain and is_allowed:  # the first pass of "first" has half the budget of that of "probe"
             self._options = replace(
                 self._options,
                 portfolio="first",
                 budget=2 * options.budget,
                 solvers=("z3",),
-                encodings=("typed-def",),
+                encodings=(_PLAIN,),
             )
         self._kind = f"{_CACHE_KIND} {options.budget} {is_plain}"
         self._left = share * options.budget * load_portfolio(options.portfolio).total

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Final
 
@@ -41,6 +41,8 @@ _MAX_GATES: Final = 600_000
 """Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
 """Step limit for collecting an obligation's terms. The tests need 2,048."""
+_SMALL_CIRCUIT: Final = 200
+"""Up to this many nodes, a circuit is cheap enough for the quick passes."""
 _MAX_TRIES: Final = 10
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
@@ -83,7 +85,7 @@ def find_counterexample(
     where: Open = LocalContext,
     work: int = _MAX_GATES,
     *,
-    only_first: bool = False,
+    is_quick: bool = False,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
@@ -92,7 +94,7 @@ def find_counterexample(
     where       opens contexts of Z3.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
-    only_first  whether to give up if the first scope has none.  It changes no counterexample that is found.
+    is_quick    whether to give up after the first large circuit.  It changes no counterexample that is found.
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
@@ -100,7 +102,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, where, work=work, only_first=only_first)
+            found = _search(obligation, scopes, budget, candidates, where, work=work, is_quick=is_quick)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -141,14 +143,14 @@ def _search(
     candidates: int,
     where: Open,
     work: int,
-    only_first: bool = False,
+    is_quick: bool = False,
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
     return _FiniteSearch(
         obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
-    ).run(scopes, candidates, only_first)
+    ).run(scopes, candidates, is_quick)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -161,6 +163,7 @@ class _FiniteSearch:
     stated               the hypotheses as formulas.
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
     budget, where, work  as for ``find_counterexample``.
+    sizes                the numbers of nodes of the circuits so far.
     """
 
     obligation: Obligation
@@ -169,8 +172,9 @@ class _FiniteSearch:
     budget: int
     where: Open
     work: int
+    sizes: list[int] = field(default_factory=list)
 
-    def run(self, scopes: Sequence[SearchBounds], candidates: int, only_first: bool) -> Counterexample | None:
+    def run(self, scopes: Sequence[SearchBounds], candidates: int, is_quick: bool) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
         ``candidates`` scopes from models."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
@@ -188,10 +192,13 @@ class _FiniteSearch:
             try:
                 found = self._in_scope(SkolemisedGoal((), (), goal), scope)
             except _TOO_LARGE:
+                self.sizes.append(self.work)
                 too_large += [] if scope.free else [scope]
                 found = None
-            if found is not None or only_first:
+            if found is not None or (is_quick and max(self.sizes, default=0) > _SMALL_CIRCUIT):
                 return found
+        if is_quick:
+            return None
         opened = skolemise_goal(goal, definitions)
         base = free[-1] if free else scopes[0]
         for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):
@@ -257,6 +264,7 @@ class _FiniteSearch:
             truth_of = formula_of(unknowns, t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
         asserted.append(formula_of(unknowns, opened.goal).fails)
+        self.sizes.append(len(unknowns.circuit))
         if FALSE in asserted:
             return None
 

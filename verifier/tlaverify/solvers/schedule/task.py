@@ -219,7 +219,7 @@ class PortfolioRun:
         for step in self.tools.plan.portfolio.passes:
             if quick and not self.prior and self._is_long(step):
                 # A search that succeeds mostly does so in its first scope.  One that fails takes long.
-                if step.kind != "finite" or not (verdict := self._search_counterexample(only_first=True)):
+                if step.kind != "finite" or not (verdict := self._search_counterexample(is_quick=True)):
                     return Report(POSTPONED, (), self.encode_seconds)
                 break
             verdict = self._by_hint(step) or self._pass(step)
@@ -295,12 +295,12 @@ class PortfolioRun:
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
-    def _search_counterexample(self, only_first: bool = False) -> Refuted | None:
+    def _search_counterexample(self, is_quick: bool = False) -> Refuted | None:
         """Search for a counterexample, at most once; not if a bug in this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True
-        counterexample = self._counterexample(only_first)
+        counterexample = self._counterexample(is_quick)
         return None if counterexample is None else Refuted(counterexample)
 
     def _temporal(self, step: Pass) -> Verdict | None:
@@ -555,7 +555,7 @@ class PortfolioRun:
         budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
         return Unknown(summary(self.attempts), budget, seconds, outcomes)
 
-    def _counterexample(self, only_first: bool) -> object | None:
+    def _counterexample(self, is_quick: bool) -> object | None:
         """A checked counterexample, if one is wanted and found."""
         name = self.tools.plan.refuter
         if not name or any(a.name == _REFUTER for a in self.prior):
@@ -563,7 +563,7 @@ class PortfolioRun:
         self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
         try:
             refute = self.tools.function(name)
-            return refute(self.obligation, only_first=True) if only_first else refute(self.obligation)
+            return refute(self.obligation, is_quick=True) if is_quick else refute(self.obligation)
         except Exception:
             return None  # a defect here must not hide the failure itself
 
