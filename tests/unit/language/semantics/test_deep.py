@@ -49,7 +49,7 @@ def test_deeply_hands_on_what_comes_of_it() -> None:
 
     limit = sys.getrecursionlimit()
     assert deeply(lambda: down(20_000)) == 20_000
-    assert deeply(lambda: threading.current_thread().name) == "deep"
+    assert deeply(lambda: threading.current_thread().name) == "tlaverify-deep"
     with pytest.raises(ZeroDivisionError):
         deeply(lambda: 1 // 0)
     assert sys.getrecursionlimit() == limit
