@@ -225,6 +225,18 @@ Few == n < 3"""
     assert ("Next does not allow it" in folder.output) == warned
 
 
+@pytest.mark.parametrize(("size", "said"), [(400, "Next does not allow it"), (2100, "too long to check")])
+def test_costly_fairness_is_not_skipped_silently(folder: Folder, size: int, said: str) -> None:
+    body = f"""VARIABLE x
+Leave == x = 1 /\\ (\\A i, j \\in 1..{size} : i + j > x) /\\ x' = 7
+Spec == x = 0 /\\ [][x' = x + 1]_x /\\ WF_x(x' = x + 1) /\\ SF_x(Leave)
+Few == x < 2
+Small == x < 9"""
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Small CONSTRAINT Few")
+    folder.verify("check M.tla")
+    assert said in " ".join(folder.output.split())
+
+
 def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:
     """TLC 2.15 uses its own arithmetic whatever this file says (findings/tlc-own-naturals.sh)."""
     Path("Naturals.tla").write_text("---- MODULE Naturals ----\nm + n == m\n====", encoding="utf-8")

@@ -503,7 +503,12 @@ class Exploration:
         whole = coverage.complete and not coverage.constraints
         if whole and lacks_fair_behaviour(checker.model.instance, max_states, self._resources):
             self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
-        elif has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES)):
+            return
+        outside = has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES))
+        if outside is None:
+            message = "it takes too long to check that Next allows each action under WF or SF"
+            self._warn(message, "if it does not, a property may hold vacuously")
+        elif outside:
             message = "an action under WF or SF is enabled in a state in which Next does not allow it"
             if whole or has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
                 self._warn(message, "no behaviour can take that step, so a property may hold vacuously")

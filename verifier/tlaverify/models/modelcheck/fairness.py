@@ -29,10 +29,14 @@ from tlaverify.models.systems.unfold import unfold_head
 _FIRST_STATES: Final = 64
 _GROWTH: Final = 4
 _ITERATIONS_PER_STATE: Final = 2_000
+_SPARE_ITERATIONS: Final = 4_000_000
 
 
-def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool:
-    """Whether, in one of the states, an action under WF or SF is enabled although Next forbids its steps."""
+def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool | None:
+    """Whether, in one of the states, an action under WF or SF is enabled although Next forbids its steps.
+
+    None if that takes too many iterations to find out.
+    """
     system, definitions = instance.system, instance.own_definitions
 
     def is_allowed(formula: Term, around: tuple[Bound, ...] = ()) -> Term:
@@ -51,11 +55,13 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
 
     if looks_machine_closed(instance):
         return False
-    instance.allow(_ITERATIONS_PER_STATE * (len(states) + _FIRST_STATES))
+    instance.allow(_ITERATIONS_PER_STATE * len(states) + _SPARE_ITERATIONS)
     try:
         tests = [instance.predicate(is_allowed(formula)) for formula in system.fairness]
         return not all(instance.call(holds, state) for holds in tests for state in states)
-    except (NotExplored, OutOfSteps, RecursionError):
+    except OutOfSteps:
+        return None
+    except (NotExplored, RecursionError):
         return False
     finally:
         instance.allow(None)
@@ -75,7 +81,7 @@ def has_fair_behaviour(instance: Instance, limit: int, resources: Resources = ON
     """
     if not instance.system.fairness:
         return True
-    instance.allow(_ITERATIONS_PER_STATE * (limit + _FIRST_STATES))
+    instance.allow(_ITERATIONS_PER_STATE * limit + _SPARE_ITERATIONS)
     try:
         found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory))
     except (NotExplored, OutOfSteps, RecursionError):
