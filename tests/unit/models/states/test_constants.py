@@ -224,3 +224,13 @@ def test_an_operator_gets_a_plain_meaning(small: Small) -> None:
         "Next == \\E n \\in Node : Ok(n) /\\ Weight(n) > 0 /\\ on' = on \\cup {n}", 2,
     )  # fmt: skip
     assert len(instance.explore(100).states) == 4
+
+
+TWICE = "RECURSIVE F(_) F(n) == IF n = 0 THEN 1 ELSE F(n - 1) + F(n - 1)"
+
+
+@pytest.mark.parametrize("step", [f"{TWICE}\nNext == x' = F(x)", f"Next == LET {TWICE} IN x' = F(x)"])
+def test_a_long_recursion_counts_against_the_limit_of_a_sample(small: Small, step: str) -> None:
+    (instance,) = small(f"EXTENDS Naturals\nVARIABLE x\nInit == x = 20\n{step}", 2)
+    reached = instance.explore(2)
+    assert len(reached.states) == 1 and not reached.complete

@@ -42,7 +42,9 @@ class Cup(LazySet):
         return None if left is None or right is None else left + right
 
     def each(self, work: Work) -> Iterable[Value]:
-        both_sets = chain(compare.each(self.left, work), compare.each(self.right, work))
+        # In a chain of unions, a part that is too large should fail before the earlier ones are listed.
+        right = compare.each(self.right, work)
+        both_sets = chain(compare.each(self.left, work), right)
         return work.order.sorted(frozenset(both_sets))
 
     def samples(self, work: Work) -> Iterator[Value]:

@@ -460,12 +460,21 @@ class TermCompiler:
                     text = (write or usual)(body, here)
                     if not isinstance(body, Bind):  # which has its cache already
                         text = with_cache(self, body, here, text)
+                    if definition.recursive:
+                        text = self.count_calls(text)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 self.names[name] = remembering(self, self.names[name], body, given)
             except BaseException:  # no function was defined for the name, so the next call must start over
                 del self._functions[key]
                 raise
         return name
+
+    def count_calls(self, body: str) -> str:
+        """Let each call of a recursive operator count as an iteration, unless the user chose the constants.
+
+        With constants that we chose, a recursion may take far longer than its author ever saw.
+        """
+        return body if self.like_tlc else f"step() or ({body})"
 
     def whole_step(self, bound: Mapping[Symbol, Var]) -> CodeScope:
         """The scope inside a function with the states S and T as parameters."""

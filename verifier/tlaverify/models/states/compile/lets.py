@@ -142,5 +142,5 @@ def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_trut
     if d.recursive:
         inner[d.symbol] = itself
     body = (write_truth if truth else w.value)(d.body, here.binding(inner))
-    text = f"lambda {', '.join(names)}: {body}"
+    text = f"lambda {', '.join(names)}: {w.count_calls(body) if d.recursive else body}"
     return (f"recursive(lambda {name}: {text})" if d.recursive else text), itself
