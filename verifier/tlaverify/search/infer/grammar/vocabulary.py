@@ -3,18 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
 from tlaverify.induction.problem.atoms import Atom, Template, normalise
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.term import Apply, Bind, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.samples.columns import Columns
 from tlaverify.search.infer.samples.sample import Sample
 
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others.  It lies above all real tiers."""
+_MAX_CONDITIONS: Final = 2
+"""The conditions under which an atom has a value become part of it.  More would make lemmas unreadable."""
 _MAX_GROUND: Final = (15, 15, 22.5, 22.5)
 """The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom.
 
@@ -38,6 +43,10 @@ class AtomTable:
         self._samples: Final = list(samples)
         self._trials: Final = [_make_columns(s, t) for s, t in zip(samples, trials, strict=True)]
         self._ground = [0] * len(samples)
+        system = samples[0].instance.system
+        self._numbers: Final = builtin("Int" if system.module.scope.lookup("Int") else "Nat")
+        self._definitions: Final = system.definitions
+        self._conditions: Final[dict[Term, list[Term]]] = {}
         self._seen: Final[set[Any]] = set()
         self._by_formula: Final[dict[tuple[Term, tuple[Term, ...]], Atom]] = {}
 
@@ -54,7 +63,8 @@ class AtomTable:
             atom = Atom(
                 len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
             )
-            if self._fits(atom) and self._is_new(atom):
+            if self._fits(atom) and (admitted := self._admit(atom)) is not None:
+                atom = admitted
                 self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
                 self.atoms.append(atom)
                 self._by_formula[atom.term, sorts] = atom
@@ -122,12 +132,45 @@ class AtomTable:
             n <= self._max_instances and n + old <= most for n, old in zip(counts, self._ground, strict=True)
         )
 
+    def _admit(self, atom: Atom) -> Atom | None:
+        """The atom if it is new. If it lacks a value in some state, it gets the conditions for having one."""
+        with suppress(*UNDEFINED):
+            return atom if self._is_new(atom) else None
+        with suppress(*UNDEFINED):
+            needed: list[Term] = []
+            values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self._samples, strict=True)]
+            for condition in self._list_conditions(atom.term):
+                partial = replace(atom, term=conjunction([*needed, condition]))
+                if (fewer := [t.compute(partial) for t in self._trials]) != values:
+                    needed, values = [*needed, condition], fewer
+            atom = replace(atom, term=conjunction([*needed, atom.term]), tier=max(atom.tier, 1))
+            return atom if 0 < len(needed) <= _MAX_CONDITIONS and self._is_new(atom) else None
+        return None
+
+    def _list_conditions(self, term: Term) -> list[Term]:
+        r"""What the parts of a term need to have values, innermost first: ``x \in DOMAIN f`` for ``f[x]``."""
+        term = unfold_head(term, self._definitions)
+        if term in self._conditions:
+            return self._conditions[term]
+        found: list[Term] = []
+        if isinstance(term, Bind) and all(b.domain is not None for b in term.bounds):
+            bounds, body = open_bind(term)
+            found += (forall(bounds, condition) for condition in self._list_conditions(body))
+        elif isinstance(term, Apply):
+            for argument in term.args:
+                found += self._list_conditions(argument)
+            if is_builtin(term, "APPLY"):
+                found.append(builtin("\\in", term.args[1], builtin("DOMAIN", term.args[0])))
+            elif is_builtin_of(term, ("Head", "Tail")):
+                found.append(builtin("~", builtin("=", term.args[0], builtin("<<>>"))))
+            elif is_builtin_of(term, ("<", "<=", "+", "-", "*")):
+                found += (builtin("\\in", operand, self._numbers) for operand in term.args)
+        self._conditions[term] = list(dict.fromkeys(found))
+        return self._conditions[term]
+
     def _is_new(self, atom: Atom) -> bool:
-        """False also if it lacks a value in some state.  Mining finds the lemmas that guard such terms."""
-        try:
-            values = [(t.compute(atom), t.all) for t in self._trials]
-        except UNDEFINED:
-            return False
+        """Raises one of UNDEFINED."""
+        values = [(t.compute(atom), t.all) for t in self._trials]
         if all(v in (0, full) for found, full in values for v in found):
             return False
         same = tuple(frozenset(found) for found, _ in values)
