@@ -47,7 +47,7 @@ class Trials:
                 solvers=("z3",),
                 encodings=(_PLAIN,),
             )
-        self._kind = f"{_CACHE_KIND} {options.budget} {is_plain}"
+        self._kind = f"{_CACHE_KIND} {options.budget} {is_plain and is_allowed}"
         self._left = share * options.budget * load_portfolio(options.portfolio).total
 
     def __call__(self, tries: Sequence[Obligation]) -> list[bool]:
