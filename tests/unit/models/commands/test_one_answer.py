@@ -233,7 +233,7 @@ Spec == x = 0 /\\ [][x' = x + 1]_x /\\ WF_x(x' = x + 1) /\\ SF_x(Leave)
 Few == x < 2
 Small == x < 9"""
     folder.module("M", body, "SPECIFICATION Spec INVARIANT Small CONSTRAINT Few")
-    folder.verify("check M.tla")
+    assert folder.verify("check M.tla") == 11
     assert said in " ".join(folder.output.split())
 
 

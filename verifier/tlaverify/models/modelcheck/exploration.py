@@ -507,7 +507,10 @@ class Exploration:
         outside = has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES))
         if outside is None:
             message = "it takes too long to check that Next allows each action under WF or SF"
-            self._warn(message, "if it does not, a property may hold vacuously")
+            if has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
+                self._warn(message, "if it does not, a property may hold vacuously")
+            else:
+                self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
         elif outside:
             message = "an action under WF or SF is enabled in a state in which Next does not allow it"
             if whole or has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
