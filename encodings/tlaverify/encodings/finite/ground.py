@@ -150,6 +150,7 @@ class Grounder:
         self.witnessed: list[Witnessed] = []
         self.choices: Final[dict[Hashable, tuple[ListedSet, Symbolic | None]]] = {}
         self.written: Final[dict[Term, Term | None]] = {}
+        self.sizes: Final[dict[int, tuple[Symbolic, float]]] = {}  # filled by spaces.py
         self.work: Final = Work(steps=10**12, size=MAX_ELEMENTS)
         self.depth = 0
         self._left = steps

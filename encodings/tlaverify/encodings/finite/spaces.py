@@ -123,6 +123,13 @@ def estimate_size(grounder: Grounder, s: Symbolic) -> float:
     """An upper bound on the number of possible elements; infinite if they cannot all be listed."""
     if isinstance(s, SETS):
         return len(s if isinstance(s, frozenset) else s.items)
+    # A recursively defined set shares its parts, so even hashing it may take exponential time.
+    if id(s) not in grounder.sizes:
+        grounder.sizes[id(s)] = s, _estimate_from_parts(grounder, s)  # keeping the set reserves its id
+    return grounder.sizes[id(s)][1]
+
+
+def _estimate_from_parts(grounder: Grounder, s: Symbolic) -> float:
     if isinstance(s, Cases | Choice):
         return sum(estimate_size(grounder, case) for _, case in split(s))
     if (space := as_space(grounder, s)) is None:

@@ -237,6 +237,26 @@ Small == x < 9"""
     assert said in " ".join(folder.output.split())
 
 
+@pytest.mark.parametrize(
+    ("temporal", "code", "said"),
+    [
+        ("SF_x(x' = x + 7)", 11, "Next does not allow it"),
+        ("SF_x((\\A i, j \\in 1..2100 : i + j > x) /\\ x' = x + 7)", 11, "too long to check"),
+        ("<>(x < 0)", 0, "no fair behaviour was found"),
+        ("WF_x(x' = 1 + x)", 0, ""),
+    ],
+)
+def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
+    folder: Folder, temporal: str, code: int, said: str
+) -> None:
+    body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ {temporal}\nOk == x \\in Nat"
+    folder.module("M", body, "SPECIFICATION Spec")
+    Path("M.cfg").unlink()
+    assert folder.verify("infer M.tla -p Ok") == code
+    assert said in " ".join(folder.output.split())
+    assert ("in small instances" in folder.output) == bool(said)
+
+
 def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:
     """TLC 2.15 uses its own arithmetic whatever this file says (findings/tlc-own-naturals.sh)."""
     Path("Naturals.tla").write_text("---- MODULE Naturals ----\nm + n == m\n====", encoding="utf-8")

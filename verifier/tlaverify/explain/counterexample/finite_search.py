@@ -164,6 +164,7 @@ class _FiniteSearch:
     extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
     budget, where, work  as for ``find_counterexample``.
     sizes                the numbers of nodes of the circuits so far.
+    costly               the hypotheses whose evaluation has run out of steps.
     """
 
     obligation: Obligation
@@ -173,6 +174,7 @@ class _FiniteSearch:
     where: Open
     work: int
     sizes: list[int] = field(default_factory=list)
+    costly: set[Term] = field(default_factory=set)
 
     def run(self, scopes: Sequence[SearchBounds], candidates: int, is_quick: bool) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
@@ -294,13 +296,24 @@ class _FiniteSearch:
     def _confirms(self, candidate: Candidate | Counterexample) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
 
-        Raises OutOfWork if it takes too many steps to evaluate the goal.  Other values would take as long.
+        Raises OutOfWork if it takes too many steps to evaluate the goal, or a hypothesis for the second time.
+        Other values would take as long.
         """
         meaning = interpretation_of(candidate, self.obligation)
         value = truth(self.obligation.goal, meaning)
         if value == OUT_OF_STEPS:
             raise OutOfWork("the evaluation of the goal")
-        return value is False and all(truth(s, meaning) is True for s in self.stated)
+        if value is not False:
+            return False
+        for hypothesis in self.stated:
+            value = truth(hypothesis, meaning)
+            if value == OUT_OF_STEPS:
+                if hypothesis in self.costly:
+                    raise OutOfWork("the evaluation of a hypothesis")
+                self.costly.add(hypothesis)
+            if value is not True:
+                return False
+        return True
 
     def _build_minimal_counterexample(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
         """Build the counterexample, and undo each change of a variable that it does not need."""
@@ -318,8 +331,9 @@ class _FiniteSearch:
         for variable, value in found.state.items():
             if found.next_state.get(variable, value) != value:
                 fewer = replace(found, next_state={**found.next_state, variable: value})
-                if self._confirms(fewer):
-                    found = fewer
+                with suppress(OutOfWork):
+                    if self._confirms(fewer):
+                        found = fewer
         return found
 
 

@@ -52,7 +52,9 @@ def open_exploration(
     wider, added = open_module(workspace, Path(system.module.path), tuple(roots), given, ())
     facts = (fact.hypothesis for fact in in_module(system, wider).assumptions)
     assumed = [rename(h, "", h.place) for h in facts if h.name in added.assumed]
-    exploration = Exploration(model, system, subject.checks, listener, assumed, resources=resources)
+    exploration = Exploration(
+        model, system, subject.checks, listener, assumed, resources=resources, is_bounded=True
+    )
     terms = [*system.assumed, *(check.formula for check in subject.checks if check.formula is not None)]
     unfit = exploration.refusal and question.configuration is None and not exploration.replaced_in(terms)
     if question.properties and (exploration.excluded or unfit):

@@ -27,11 +27,7 @@ from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
-from tlaverify.models.modelcheck.fairness import (
-    has_fair_behaviour,
-    has_fair_step_outside_next,
-    lacks_fair_behaviour,
-)
+from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
@@ -66,18 +62,12 @@ from tlaverify.models.states.problems import INFINITE, OUTSIDE_DOMAIN
 from tlaverify.models.systems.system import TransitionSystem
 
 MAX_STATES: Final = 1_000_000
-NO_FAIR_BEHAVIOUR: Final = (
-    "no behaviour satisfies the fairness conditions, so the specification implies every property"
-)
-FAIRNESS_HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
 _FIRST_STATES: Final = 5_000
 """After a violation, the other checks are still tested in this many states."""
 _UNREDUCED_STATES: Final = 20_000
 """The number of states in which to look for a violation that SYMMETRY or VIEW hides."""
 _PROVED_LIVENESS_STATES: Final = 100_000
 """The size of the graph in which a proved liveness property is checked, which takes much memory."""
-_FAIRNESS_STATES: Final = 500
-"""The number of states in which to look for a fair action that Next does not allow."""
 _STATES_PER_WALK_STEP: Final = 50
 _STATES_BEFORE_EARLY_WALK: Final = 2_000
 """A model with random steps that is no larger than this gets shortest traces."""
@@ -105,6 +95,7 @@ class Exploration:
     checks   what to check, besides what is checked in every model (``problems``).
     assumed  further conditions on the constants.  If one is false, the model is not explored.
     simulation  if given, ``finish`` checks only these random behaviours.
+    is_bounded  whether the run has a budget, so that a long recursion must end like a long loop.
     """
 
     def __init__(
@@ -117,7 +108,9 @@ class Exploration:
         *,
         resources: Resources = ONE_PROCESS,
         simulation: Simulation | None = None,
+        is_bounded: bool = False,
     ) -> None:
+        self._is_bounded: Final = is_bounded
         self._resources: Final = resources
         self.model: Final = model
         self.listener = listener or ExplorationListener()
@@ -150,6 +143,7 @@ class Exploration:
                 self._give_up(self.refusal[0].message), hints=self.refusal[0].hints
             )
             return
+        configured.instance.work.is_bounded = self._is_bounded
         if self._simulation is not None:
             configured = replace(configured, symmetry=None, view=None)
             configured.instance.run.config |= self._simulation.config()
@@ -499,24 +493,15 @@ class Exploration:
 
     def _check_fairness(self, checker: ModelChecker, max_states: int) -> None:
         coverage = checker.coverage
-        # Beyond a constraint or the bound, there may be fair behaviours.
-        whole = coverage.complete and not coverage.constraints
-        if whole and lacks_fair_behaviour(checker.model.instance, max_states, self._resources):
-            self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
+        # Beyond a constraint or the bound, the graph may have no end.
+        limit = max_states if coverage.complete and not coverage.constraints else COMPARED_STATES
+        states = partial(checker.some_states, COMPARED_STATES)
+        if (doubt := check_fairness(checker.model.instance, states, limit, self._resources)) is None:
             return
-        outside = has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES))
-        if outside is None:
-            message = "it takes too long to check that Next allows each action under WF or SF"
-            if has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
-                self._warn(message, "if it does not, a property may hold vacuously")
-            else:
-                self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
-        elif outside:
-            message = "an action under WF or SF is enabled in a state in which Next does not allow it"
-            if whole or has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
-                self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
-            else:
-                self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
+        if doubt.is_fatal:
+            self._problems.setdefault(FAIRNESS, doubt.make_finding(coverage))
+        else:
+            self._warnings.append(doubt.make_warning())
 
     def _note_early_end(self, why: str) -> None:
         message = f"only {self.coverage.extent} of the model in {self.model.name} were explored"

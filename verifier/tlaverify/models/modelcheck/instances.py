@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from itertools import chain
 from typing import Final
 
@@ -16,10 +17,11 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
-from tlaverify.models.modelcheck.fairness import lacks_fair_behaviour
+from tlaverify.models.modelcheck.fairness import COMPARED_STATES, FairnessDoubt, check_fairness
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
@@ -156,15 +158,25 @@ def _rank_finding(finding: Finding) -> tuple[bool, ...]:
     )
 
 
-def lacks_fair_behaviours(system: TransitionSystem) -> bool:
-    """Whether there are small instances, and none of them has a behaviour that satisfies the fairness."""
-    instances: list[Instance] = []
+def check_fairness_of_small_instances(system: TransitionSystem) -> FairnessDoubt | None:
+    """The weakest doubt about the fairness; None if a small instance raises none, or if there is none."""
+
+    def list_states(instance: Instance) -> Sequence[State]:
+        return instance.explore(COMPARED_STATES).states
+
+    doubts: list[FairnessDoubt] = []
     for size in (*SIZES, 1) if system.fairness else ():
+        instances: Sequence[Instance] = ()
         with suppress(NotExplored):
-            instances += small_instances(system, size)[:1]
-        if not instances or not lacks_fair_behaviour(instances[-1], _MAX_FAIR_STATES):
-            return False
-    return bool(instances)
+            instances = small_instances(system, size)[:1]
+        for instance in instances:
+            doubt = check_fairness(instance, partial(list_states, instance), _MAX_FAIR_STATES)
+            if doubt is None:
+                return None
+            doubts.append(replace(doubt, reason=f"in small instances, {doubt.reason}"))
+            if not doubt.is_fatal:
+                return doubts[-1]
+    return doubts[0] if doubts else None
 
 
 def lacks_initial_state(system: TransitionSystem) -> bool:

@@ -62,6 +62,11 @@ def looks_machine_closed(
     return _all_fair_actions(instance, system.fairness if formulas is None else formulas, is_closed)
 
 
+def is_only_fairness(instance: Instance) -> bool:
+    """Whether all temporal conjuncts of the specification are WF or SF, of any actions."""
+    return _all_fair_actions(instance, instance.system.fairness, lambda *_: True)
+
+
 def is_fair_only_to_actions_of_next(instance: Instance) -> bool:
     r"""Like ``looks_machine_closed``, but it also finds ``Go(1)`` in ``\E k \in 0..3 : Go(k)``."""
     system, definitions = instance.system, instance.own_definitions

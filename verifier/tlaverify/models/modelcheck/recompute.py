@@ -76,7 +76,7 @@ class _Comparison:
     def __init__(self, model: FiniteModel, space: StateSpace) -> None:
         self._name, self._space, self._instance = model.name, space, model.instance
         self._evaluator = ModelEvaluator(model.instance)
-        self.budget = _BASE_BUDGET + model.instance.work_done // _NODES_PER_STEP
+        self.budget = _BASE_BUDGET + model.instance.work.nodes // _NODES_PER_STEP
         self._share = self.budget // _SHARES
         self._too_costly: set[object] = set()
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cached_property
@@ -31,7 +30,7 @@ from tlaverify.models.evaluate.values import (
     Value,
     to_text,
 )
-from tlaverify.models.states.compile.computed import runtime, steps
+from tlaverify.models.states.compile.computed import runtime
 from tlaverify.models.states.compile.exact import SymbolValues
 from tlaverify.models.states.compile.expressions import TermCompiler
 from tlaverify.models.states.compile.facts import Reads, TermProperties
@@ -40,6 +39,7 @@ from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.explore import Reached, State, explore
+from tlaverify.models.states.iterations import WorkCounter
 from tlaverify.models.states.overrides.files import DataError
 from tlaverify.models.states.overrides.run import Moment, TlcRun
 from tlaverify.models.states.problems import (
@@ -59,8 +59,6 @@ _TLC_ERRORS = (NoValue, KeyError, Disputed)
 """The failures of a TLC model that the evaluator may not overrule."""
 
 _TYPICAL_NODES: Final = 50
-_NODES_PER_CHARGE: Final = 20_000
-"""A charge costs as much as a small evaluation, so the work of many is charged at once."""
 _COMPILATION_CALLS: Final = 200
 """Compiling a term takes about as long as calling its code this often."""
 
@@ -120,15 +118,15 @@ class Instance:
             self.constants, definitions, lambda: self._writer.names["step"](), self.run, facts
         )
         known = runtime(self.run, self.reach)
-        known.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor)
-        self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
+        self.work: Final = WorkCounter(is_bounded=not like_tlc)
+        known.update(KEPT=KEPT, TrackedSuccessor=TrackedSuccessor, step=self.work.make_step(None))
+        self._writer: TermCompiler = TermCompiler(
+            system.variables, facts, known, self._source, self._meaning, work=self.work
+        )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
         self._sizes: dict[object, int] = {}
         """For each compiled function, the estimate of ``_size``."""
-        self._uncharged = 0
-        self.work_done = 0
-        """An estimate of the nodes that generated code has evaluated."""
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
@@ -144,6 +142,7 @@ class Instance:
             like_tlc=self.run.like_tlc,
         )
         other.run.config, other.run.files = self.run.config, self.run.files
+        other.work.is_bounded = self.work.is_bounded
         return other
 
     def specified(self) -> Instance:
@@ -354,17 +353,19 @@ class Instance:
         charged_as  what the meter counts for each iteration of a long evaluation.
         pulse       is called with each such charge.
         """
-        self._writer.names["step"] = steps(count, charged_as, pulse)
+        self._writer.names["step"] = self.work.make_step(count, charged_as, pulse)
         self._meaning.answers = answers
 
     @contextmanager
-    def allowing(self, count: int) -> Iterator[None]:
+    def allowing(
+        self, count: int | None, answers: int | None = None, charged_as: Operation | None = None
+    ) -> Iterator[None]:
         """Like ``allow``, inside a ``with``.
 
         An exploration that is paused keeps the rest of its own limit.
         """
         before = self._writer.names["step"], self._meaning.answers
-        self.allow(count)
+        self.allow(count, answers, charged_as)
         try:
             yield
         finally:
@@ -372,8 +373,9 @@ class Instance:
 
     @contextmanager
     def charging(self, operation: Operation) -> Iterator[None]:
-        """Inside the ``with``, iterations have no limit, but the meter counts those of long evaluations."""
-        before, self._writer.names["step"] = self._writer.names["step"], steps(sys.maxsize, operation)
+        """Inside the ``with``, iterations have no total limit, and each costs as much as ``operation``."""
+        before = self._writer.names["step"]
+        self._writer.names["step"] = self.work.make_step(None, operation)
         try:
             yield
         finally:
@@ -533,11 +535,7 @@ class Instance:
 
     def count_calls(self, function: object, calls: int = 1) -> None:
         """Charge the meter for calls of a function that this instance has made."""
-        self._uncharged += calls * self._sizes.get(function, 1)
-        if self._uncharged > _NODES_PER_CHARGE:
-            nodes, self._uncharged = self._uncharged, 0
-            self.work_done += nodes
-            charge(Operation.COMPILED_NODE, nodes)
+        self.work.count_nodes(calls * self._sizes.get(function, 1))
 
     def value(self, term: Term) -> Value:
         """The value of a term that reads no variables."""

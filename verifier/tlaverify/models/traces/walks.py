@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 from operator import itemgetter
@@ -11,7 +11,8 @@ from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.meter import METER, SECOND, Operation, charge
-from tlaverify.kernel.term import Bind, Symbol, Term, is_builtin
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Bind, Let, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
@@ -37,6 +38,8 @@ _BIASES: Final = (1, 2, 3, 7)
 _MAX_INITIAL: Final = 200
 """Each walk takes one initial state, so more would not be used."""
 _ITERATIONS: Final = 20_000
+_CONSTANT_ITERATIONS: Final = 200_000
+"""For the constant terms, which the compiler evaluates once."""
 _ANSWERS: Final = 20
 """The limits for one evaluation: iterations of generated code, and questions to the slow evaluator.
 
@@ -46,6 +49,16 @@ _EVALUATIONS_PER_VALUE: Final = 5
 """The meter's charge for building a state or a function, which copies several values."""
 
 
+def _may_loop(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the term has a binder or a recursion."""
+    for part in reached_subterms([term], definitions):
+        if isinstance(part, Bind) or (isinstance(part, Let) and any(d.recursive for d in part.defs)):
+            return True
+        if isinstance(part, Apply) and part.op in definitions and definitions[part.op].recursive:
+            return True
+    return False
+
+
 class Walks:
     """Reachable states of one instance, and the evaluation of terms in any of its states."""
 
@@ -53,7 +66,8 @@ class Walks:
         self.instance: Final = instance
         self.states: Final = list(known)
         self._known: Final = set(known)
-        self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
+        with instance.allowing(_CONSTANT_ITERATIONS):
+            self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
         self._tests: Final[dict[Term, Callable[[State], bool]]] = {}
         self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
         self._chance: Final = Random(seed)
@@ -63,8 +77,8 @@ class Walks:
 
         depth  further steps for each walk.
         """
-        self.instance.allow(_ITERATIONS * _MAX_INITIAL)
-        initial = list(islice(self.instance.initial(), _MAX_INITIAL))
+        with self.instance.allowing(_ITERATIONS * _MAX_INITIAL):
+            initial = list(islice(self.instance.initial(), _MAX_INITIAL))
         goal, end = len(self.states) + states, METER.spent + seconds * SECOND
         # A small instance has few states, so the number of walks is limited too.
         for _ in range(states // 4 if initial else 0):
@@ -100,9 +114,9 @@ class Walks:
 
     def list_successors(self, state: State, action: int) -> list[State] | None:
         """The successors under one action; None if it cannot be evaluated in this state."""
-        self.instance.allow(_ITERATIONS, _ANSWERS)
         try:
-            found = self._actions[action](state)
+            with self.instance.allowing(_ITERATIONS, _ANSWERS):
+                found = self._actions[action](state)
         except OutOfSteps:
             charge(
                 Operation.EVALUATION, _EVALUATIONS_PER_VALUE * _ITERATIONS
@@ -117,22 +131,24 @@ class Walks:
         """A function of a state and the parameters.  It returns None if the term has no explicit value."""
         instance = self.instance
         try:
-            function = instance.function(term, parameters)
+            with instance.allowing(_CONSTANT_ITERATIONS):
+                function = instance.function(term, parameters)
         except FAILURES:
             return lambda *_: None
 
         # Looking up a path takes less time than the loop of the caller, who pays for that.
-        is_path = not any(isinstance(part, Bind) for part in reached_subterms([term], instance.system.own))
+        is_path = not _may_loop(term, instance.system.own)
 
         def evaluate(*arguments: Any) -> Value | None:
-            if not is_path:
-                instance.count_calls(function)
-                # A long loop mostly builds a value in each round, which costs about a step of the evaluator.
-                instance.allow(_ITERATIONS, _ANSWERS, charged_as=Operation.EVALUATION)
             try:
-                value = function(*arguments)
+                if is_path:
+                    value = function(*arguments)
+                else:
+                    instance.count_calls(function)
+                    # A long loop mostly builds a value in each round, which costs a step of the evaluator.
+                    with instance.allowing(_ITERATIONS, _ANSWERS, charged_as=Operation.EVALUATION):
+                        value = function(*arguments)
             except FAILURES:
-                instance.allow(_ITERATIONS, _ANSWERS)
                 return None
             return None if isinstance(value, LazySet) else value
 
@@ -171,7 +187,6 @@ class Walks:
             values = select(state)
             is_true = known.get(values)
             if is_true is None:
-                self.instance.allow(_ITERATIONS, _ANSWERS)
                 value = evaluate(state)
                 is_true = known[values] = isinstance(value, Boolean) and value.value
             return is_true

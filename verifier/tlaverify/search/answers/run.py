@@ -35,16 +35,10 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof, contradiction
-from tlaverify.models.modelcheck.exploration import (
-    FAIRNESS_HINT,
-    MAX_STATES,
-    NO_FAIR_BEHAVIOUR,
-    Exploration,
-    ExplorationListener,
-)
+from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.instances import (
+    check_fairness_of_small_instances,
     check_small_instances,
-    lacks_fair_behaviours,
     lacks_initial_state,
 )
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
@@ -57,6 +51,7 @@ from tlaverify.models.modelcheck.results import (
     INITIAL,
     Check,
     CheckKind,
+    Coverage,
     Finding,
     Status,
     Violation,
@@ -704,9 +699,10 @@ class _Session:
             if lacks_initial_state(system):
                 why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
-            elif lacks_fair_behaviours(system):
-                why = f"in small instances, {NO_FAIR_BEHAVIOUR}"
-                self._vacuity[FAIRNESS] = Finding(Status.NOT_CHECKED, reason=why, hints=(FAIRNESS_HINT,))
+            elif (doubt := check_fairness_of_small_instances(system)) and doubt.is_fatal:
+                self._vacuity[FAIRNESS] = doubt.make_finding(Coverage())
+            elif doubt:
+                self._warn([doubt.make_warning()])
         if INITIAL not in self._list_problems():
             self._warn(tuple(idle_actions(system)))
 

@@ -376,5 +376,5 @@ def lazy_function(
     names = [w.fresh("x") for _ in term.bounds]
     inner = here.binding({b.symbol: Var(n) for b, n in zip(term.bounds, names, strict=True)})
     domain = sets[0] if len(sets) == 1 else f"Product(({', '.join(sets)}))"
-    call = f"lambda {name}: lambda {', '.join(names)}: {write(term.body, inner)}"
+    call = f"lambda {name}: lambda {', '.join(names)}: {w.count_calls(write(term.body, inner))}"
     return f"Computed({domain}, {call}, {len(sets) > 1})"

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import itertools
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from functools import lru_cache, partial
+from functools import lru_cache
 from itertools import islice
 from typing import Any, Final
 
-from tlaverify.kernel.meter import Operation, charge
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.choose import RESERVED
 from tlaverify.models.evaluate.kinds import all_alike
@@ -48,7 +46,7 @@ from tlaverify.models.states.compile.quantified import numbers
 from tlaverify.models.states.equality import MAX_SET_SIZE, in_domain, member, rules, same, tlc_rules
 from tlaverify.models.states.overrides.functions import as_set, merge
 from tlaverify.models.states.overrides.run import TlcRun
-from tlaverify.models.states.problems import OUTSIDE_DOMAIN, OVERFLOW, Disputed, OutOfSteps
+from tlaverify.models.states.problems import OUTSIDE_DOMAIN, OVERFLOW, Disputed
 
 
 class Computed(dict[Value, Value]):
@@ -279,40 +277,6 @@ def _no_case() -> Any:
     raise NoValue("no case of CASE holds")
 
 
-_UNITS_PER_CHARGE: Final = 10_000 * Operation.COMPILED_NODE
-"""Loops are charged every few nominal milliseconds.  Shorter ones cost only the price of the call."""
-
-
-def steps(
-    count: int | None, charged_as: Operation | None = None, pulse: Callable[[], None] = lambda: None
-) -> Callable[[], None]:
-    """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
-
-    The function is an iterator's ``__next__``, the cheapest kind of call in Python.
-
-    charged_as  what the meter counts for each call, so that even one long evaluation can be paused.
-    pulse       is called with each charge.
-    """
-
-    def block(operation: Operation, size: int, left: int) -> Iterator[None]:
-        if left != count:
-            charge(operation, size)
-            pulse()
-        return itertools.repeat(None, min(left, size))
-
-    def spent() -> None:
-        raise OutOfSteps
-
-    if count is None:
-        return itertools.repeat(None).__next__
-    allowed: Iterator[None] = itertools.repeat(None, count)
-    if charged_as is not None:
-        size = _UNITS_PER_CHARGE // charged_as
-        blocks = map(partial(block, charged_as, size), range(count, 0, -size))
-        allowed = itertools.chain.from_iterable(blocks)
-    return itertools.chain(allowed, iter(spent, 0)).__next__
-
-
 def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
     """The names that generated code can use."""
     order, departures, like_tlc = run.order, run.departures, run.like_tlc
@@ -387,7 +351,6 @@ def runtime(run: TlcRun, reach: Reach) -> dict[str, Any]:
         "FALSE": FALSE,
         "BOOLEANS": frozenset((TRUE, FALSE)),
         "EMPTY": _EMPTY,
-        "step": steps(None),
         "ATOMS": frozenset(RESERVED),
         "STRINGS": STRING,
         "NATURALS": NAT,

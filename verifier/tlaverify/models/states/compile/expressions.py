@@ -49,6 +49,7 @@ from tlaverify.models.states.compile.sieves import decide_by_sieve
 from tlaverify.models.states.compile.source import GeneratedCode
 from tlaverify.models.states.compile.successors import write_generator
 from tlaverify.models.states.compile.views import CodeScope, StateView, Var, kind_name
+from tlaverify.models.states.iterations import WorkCounter
 from tlaverify.models.states.problems import UNBOUNDED, NotExplored
 from tlaverify.obligations.recursion import for_given_operators
 
@@ -73,7 +74,10 @@ class TermCompiler:
         names: dict[str, Any],
         source: GeneratedCode,
         meaning: SymbolValues,
+        *,
+        work: WorkCounter,
     ) -> None:
+        self._work = work
         self.variables = variables
         self.facts = facts
         self.like_tlc = facts.like_tlc
@@ -470,11 +474,8 @@ class TermCompiler:
         return name
 
     def count_calls(self, body: str) -> str:
-        """Let each call of a recursive operator count as an iteration, unless the user chose the constants.
-
-        With constants that we chose, a recursion may take far longer than its author ever saw.
-        """
-        return body if self.like_tlc else f"step() or ({body})"
+        """Let each evaluation of a recursive definition count as an iteration, if the work is bounded."""
+        return f"step() or ({body})" if self._work.is_bounded else body
 
     def whole_step(self, bound: Mapping[Symbol, Var]) -> CodeScope:
         """The scope inside a function with the states S and T as parameters."""

@@ -569,7 +569,8 @@ class _Writer:
         arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in term.args)
         given = ["S", *arguments, *(state.assigned[v] for v in known)]
         targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
-        self.line(depth, f"for {targets}in {name}({', '.join(given)}):", term)
+        call = w.count_calls(f"{name}({', '.join(given)})")  # a branch may end without a state
+        self.line(depth, f"for {targets}in {call}:", term)
         self.line(depth + 1, "step()")
         for v in w.variables:
             if v in new:  # another case of the definition may have left the variable unassigned
