@@ -13,7 +13,7 @@ from tlaverify.induction.premises.constants import Strength
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.values import Boolean
 from tlaverify.models.modelcheck.instances import check_small_instances
-from tlaverify.models.modelcheck.results import Check
+from tlaverify.models.modelcheck.results import Check, CheckKind, Finding
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.problems import NotExplored
@@ -29,7 +29,34 @@ _STATES: Final = 2_000
 """A limit of 1 is exceeded within a few steps."""
 
 
-def narrow_attempt(
+def narrow_check(
+    search: InvariantSearch, check: Check, finding: Finding, failed: ProofAttempt, budget: float
+) -> ProofAttempt | None:
+    """The attempt that replaces the failed one; None if there is nothing to try.  Raises DiagnosticError."""
+
+    def attempt_with(assumed: tuple[Term, ...]) -> ProofAttempt:
+        from tlaverify.search.answers.properties import PropertySearch
+
+        assert check.formula is not None
+        if check.kind is CheckKind.PROPERTY:
+            return PropertySearch(search, check, finding, budget, lambda _: None).prove_by_reduction(assumed)
+        return search.attempt(
+            check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
+        )
+
+    if failed.violation is None and failed.temporal:
+        failed = _refute_in_other_order(search, check, failed, budget)
+    if search.context.assumes_switches:  # in a large system, each attempt takes seconds
+        return failed
+    if failed.violation is not None:
+        return _offer_order(search, failed, attempt_with, budget)
+    if check.kind is not CheckKind.INVARIANT:
+        return None
+    with_values = bool(finding.coverage.constraints) or not finding.coverage.complete
+    return _narrow_attempt(search, failed, attempt_with, budget, with_values)
+
+
+def _narrow_attempt(
     search: InvariantSearch,
     failed: ProofAttempt,
     attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
@@ -64,7 +91,7 @@ def narrow_attempt(
     return best
 
 
-def offer_order(
+def _offer_order(
     search: InvariantSearch,
     refuted: ProofAttempt,
     attempt_with: Callable[[tuple[Term, ...]], ProofAttempt],
@@ -84,7 +111,7 @@ def offer_order(
     return replace(refuted, proved_for=used if attempt.proved else (), interrupted=attempt.interrupted)
 
 
-def refute_in_other_order(
+def _refute_in_other_order(
     search: InvariantSearch, check: Check, failed: ProofAttempt, budget: float
 ) -> ProofAttempt:
     """Check a temporal property for each way to reverse the order of two of the model's numbers."""

@@ -484,32 +484,13 @@ class _Session:
         """Search briefly for proofs that assume more about the constants."""
         budget = self._options.budget
 
-        def attempt_with(check: Check, assumed: tuple[Term, ...]) -> ProofAttempt:
-            from tlaverify.search.answers.properties import PropertySearch
-
-            assert check.formula is not None
-            if check.kind is CheckKind.PROPERTY:
-                search = PropertySearch(self._search, check, self._get_finding(check), budget, lambda _: None)
-                return search.prove_by_reduction(assumed)
-            return self._search.attempt(
-                check.name, check.formula, budget, lambda: False, lambda _: None, assumed=assumed
-            )
-
         def run(check: Check) -> None:
-            from tlaverify.search.answers.narrowing import narrow_attempt, offer_order, refute_in_other_order
+            from tlaverify.search.answers.narrowing import narrow_check
 
-            coverage, failed = self._get_finding(check).coverage, self._attempts[check]
-            with_values = bool(coverage.constraints) or not coverage.complete
+            finding, failed = self._get_finding(check), self._attempts[check]
             with suppress(DiagnosticError):  # a refusal must not replace the reason that is known
-                again = partial(attempt_with, check)
-                if failed.violation is None and failed.temporal:
-                    failed = refute_in_other_order(self._search, check, failed, budget)
-                if self._search.context.assumes_switches:  # in a large system, each attempt takes seconds
-                    self._record(check, failed)
-                elif failed.violation is not None:
-                    self._record(check, offer_order(self._search, failed, again, budget))
-                elif check.kind is CheckKind.INVARIANT:
-                    self._record(check, narrow_attempt(self._search, failed, again, budget, with_values))
+                if attempt := narrow_check(self._search, check, finding, failed, budget):
+                    self._record(check, attempt)
 
         scheduler = Scheduler(_NARROWING_SHARE * budget)
         for check in checks:
