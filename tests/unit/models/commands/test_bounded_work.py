@@ -35,3 +35,11 @@ def test_check_has_no_budget_and_finishes_a_long_recursion(folder: Folder) -> No
     body = f"{DEFINITIONS}Next == {STEP}\nHard == Paths(32 * x) < 9"
     folder.module("M", body, "INIT Init NEXT Next INVARIANT Hard")
     assert folder.verify("check M.tla --max-states 20") == 10
+
+
+@pytest.mark.slow
+def test_an_error_behind_many_long_recursions_is_reported_with_its_trace(folder: Folder) -> None:
+    step = "x' = x + (IF x = 350 THEN <<1>>[x] ELSE Paths(22 + (x % 2)) \\div Paths(22 + (x % 2)))"
+    folder.module("M", f"{DEFINITIONS}Next == {step}\nOk == x = x", "INIT Init NEXT Next INVARIANT Ok")
+    assert folder.verify("infer M.tla --no-deadlock") == 10
+    assert "x = 350" in folder.output

@@ -243,18 +243,37 @@ Small == x < 9"""
         ("SF_x(x' = x + 7)", 11, "Next does not allow it"),
         ("SF_x((\\A i, j \\in 1..2100 : i + j > x) /\\ x' = x + 7)", 11, "too long to check"),
         ("<>(x < 0)", 0, "no fair behaviour was found"),
-        ("WF_x(x' = 1 + x)", 0, ""),
+        ("WF_x(x' = x + 1) /\\ WF_x(x >= 3000 /\\ x' = 0)", 0, "no fair behaviour was found"),
+        ("WF_x(x' = x + 1)", 0, ""),
     ],
 )
 def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
     folder: Folder, temporal: str, code: int, said: str
 ) -> None:
     body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ {temporal}\nOk == x \\in Nat"
-    folder.module("M", body, "SPECIFICATION Spec")
-    Path("M.cfg").unlink()
-    assert folder.verify("infer M.tla -p Ok") == code
-    assert said in " ".join(folder.output.split())
-    assert ("in small instances" in folder.output) == bool(said)
+    folder.module("M", f"{body}\nLive == <>(x = 0)")
+    assert folder.verify("infer M.tla -p Live") == code
+    assert said in folder.output
+    assert ("small instances" in folder.output) == bool(said)
+    assert folder.verify("infer M.tla -p Ok") == 0  # its proof does not rest on the fairness
+
+
+def test_fairness_that_only_one_process_can_satisfy_gets_a_warning(folder: Folder) -> None:
+    body = r"""CONSTANT P
+VARIABLE x
+Spec == x = {} /\ [][\E p \in P : x = {} /\ x' = {p}]_x /\ \A p \in P : WF_x(x' = x \cup {p})
+Live == \A p \in P : <>(p \in x)"""
+    folder.module("M", body)
+    assert folder.verify("infer M.tla -p Live") == 0
+    assert "no behaviour satisfies the fairness" in folder.output
+
+
+@pytest.mark.parametrize("temporal", ["WF_t(t' = t * 2)", "<>(t > 1)"])
+def test_the_check_of_fairness_reports_no_overflow_beyond_a_constraint(folder: Folder, temporal: str) -> None:
+    body = f"VARIABLE t\nSpec == t = 1 /\\ [][t' = 2 * t]_t /\\ {temporal}\nFew == t < 20\nOk == t > 0"
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CONSTRAINT Few")
+    assert folder.verify("check M.tla") == 0
+    assert "warning" not in folder.output
 
 
 def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:

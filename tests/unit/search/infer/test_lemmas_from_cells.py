@@ -72,3 +72,12 @@ def test_the_symbolic_search_finds_one_path_in_a_million() -> None:
         "SPECIFICATION Spec CONSTANT Dials = 1 INVARIANT Shut CHECK_DEADLOCK FALSE", encoding="utf-8"
     )
     assert run(["infer", "Safe.tla", *FLAGS]) == 10
+
+
+def test_hard_types_do_not_hold_up_the_checks_that_do_not_need_them(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    run(["infer", "Raffle.tla", "--max-states", "2000", *FLAGS])
+    output = "".join(capsys.readouterr())
+    for check in ("StampsStay", "InStock", "SameCount", "Mutual"):
+        assert f"{check} is proved" in output

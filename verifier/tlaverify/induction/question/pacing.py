@@ -11,6 +11,11 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.exploration import Exploration
 from tlaverify.models.modelcheck.results import ASSERTIONS
 
+RUN_SECONDS: Final = 75.0
+"""If more states can decide the result, the run goes on for up to this many nominal seconds.
+
+A user still waits for that; ``verify check`` is for longer runs.
+"""
 _PROBED_STATES: Final = 20
 """Enough to take most actions, and few enough to afford in the costliest model."""
 _COSTLY_SECONDS: Final = 0.5
@@ -36,7 +41,7 @@ class PacedExploration:
         self._exploration, self._max_states = exploration, max_states
         self.limit = 0
         self.spent = 0.0
-        self.is_costly = False
+        self.is_costly = self._is_behind = False
 
     def advance(self, states: int, seconds: float = inf) -> bool:
         """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
@@ -55,6 +60,7 @@ class PacedExploration:
             self.limit = _PROBED_STATES if self.is_costly else self.limit
         self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += get_seconds_spent() - began
+        self._is_behind |= self._exploration.coverage.states < self.limit  # it ran out of iterations
         self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
         if not self.is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states
@@ -65,12 +71,21 @@ class PacedExploration:
         while self.advance(states, seconds):
             pass
 
+    def explore_before_passing(self, states: int, seconds: float) -> None:
+        """Like ``explore``, but go on for a whole run while long evaluations hide even the first states."""
+        self.explore(states, seconds)
+        while self.is_unfinished() and self._exploration.coverage.states < min(states, _FIRST_STATES):
+            if not self._is_behind or not self.advance(self._max_states, RUN_SECONDS):
+                break
+
     def list_notes(self) -> tuple[Diagnostic, ...]:
         """A note if the work has ended the exploration before the limit on states did."""
         if self.limit >= self._max_states or not self.is_unfinished():
             return ()
         name, extent = self._exploration.model.name, self._exploration.coverage.extent
         message = f"only {extent} of the model in {name} were explored"
+        if any(warning.message == message for warning in self._exploration.warnings):
+            return ()
         hint = (
             "verify check explores further, and would also find a failed Assert or an undefined value there"
         )

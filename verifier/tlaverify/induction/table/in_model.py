@@ -62,9 +62,11 @@ def check_in_model(
     if max_states is None and is_covered and not has_assertions(context.subject):
         paced = PacedExploration(exploration, MAX_STATES)
         is_slow = any(ranges_over_numbers(check, subject.system) for check in checks)
-        paced.explore(_FEW_STATES if is_slow else MAX_STATES, _BRIEF_SECONDS)
-        max_states, notes = paced.limit, paced.list_notes()
-    exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
+        paced.explore_before_passing(_FEW_STATES if is_slow else MAX_STATES, _BRIEF_SECONDS)
+        exploration.finish(paced.limit, proofs, until_violated=True)
+        notes = paced.list_notes()
+    else:
+        exploration.finish(max_states or MAX_STATES, proofs, until_violated=True)
     answers = [ModelAnswer(check, finding) for check, finding in exploration.problems().items()]
     answers += (ModelAnswer(c, exploration.finding(c), proof=proofs.get(c)) for c in checks)
     outcome = ModelOutcome(replaced=replaced, warnings=(*exploration.warnings, *notes))

@@ -11,6 +11,7 @@ from typing import Final, TypeAlias
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term, builtin, is_builtin, negation
 from tlaverify.models.modelcheck.graph import ExploredGraph
+from tlaverify.models.modelcheck.liveness import TRACE_ITERATIONS
 from tlaverify.models.modelcheck.logs import rejected_line
 from tlaverify.models.modelcheck.model import FiniteModel, check_of
 from tlaverify.models.modelcheck.results import (
@@ -263,7 +264,8 @@ class Checks:
     def violation(
         self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
     ) -> Violation:
-        with self._model.instance.run.without_effects():
+        instance = self._model.instance
+        with instance.run.without_effects(), instance.allowing(TRACE_ITERATIONS):
             violation = violation_of(
                 self._model, self._space, keys, goal, self._undecided, false=false, loop=loop
             )

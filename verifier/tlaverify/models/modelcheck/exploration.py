@@ -32,7 +32,7 @@ from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_ass
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
 from tlaverify.models.modelcheck.replicas import compute_chunk, pack_model
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryLimit, Resources, Simulation
+from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources, Simulation
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -457,11 +457,8 @@ class Exploration:
             self._note_early_end("its states are large or slow to compute, and no check needs more of them")
         self.explore_unreduced(min(max_states, _UNREDUCED_STATES))
         checker.recompute_sample()
-        try:
-            with checker.model.instance.run.without_effects():
-                self._check_fairness(checker, max_states)
-        except MemoryLimit as limit_reached:
-            self._add_problem(FAIRNESS, f"none was found, and {limit_reached}")
+        with checker.model.instance.run.without_effects():
+            self._check_fairness(checker, max_states)
 
     def _explore_to_the_end(self, checker: ModelChecker) -> int:
         """Raise the limit as long as the search reaches it.  Returns the last limit."""
@@ -494,9 +491,17 @@ class Exploration:
     def _check_fairness(self, checker: ModelChecker, max_states: int) -> None:
         coverage = checker.coverage
         # Beyond a constraint or the bound, the graph may have no end.
-        limit = max_states if coverage.complete and not coverage.constraints else COMPARED_STATES
-        states = partial(checker.some_states, COMPARED_STATES)
-        if (doubt := check_fairness(checker.model.instance, states, limit, self._resources)) is None:
+        is_whole = coverage.complete and not coverage.constraints
+        if self._is_bounded:  # the limit also sets the iterations, and these must fit the budget
+            max_states = min(max_states, max(coverage.states, _UNREDUCED_STATES))
+        doubt = check_fairness(
+            checker.model.instance,
+            partial(checker.some_states, COMPARED_STATES),
+            max_states if is_whole else None,
+            self._resources,
+            may_grow=not is_whole,
+        )
+        if doubt is None:
             return
         if doubt.is_fatal:
             self._problems.setdefault(FAIRNESS, doubt.make_finding(coverage))

@@ -9,7 +9,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
 
@@ -18,13 +18,17 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch
-from tlaverify.models.modelcheck.machine_closure import is_only_fairness, looks_machine_closed
-from tlaverify.models.modelcheck.resources import ONE_PROCESS, MemoryWatch, Resources
+from tlaverify.models.modelcheck.machine_closure import (
+    is_fair_only_to_actions_of_next,
+    is_only_fairness,
+    looks_machine_closed,
+)
+from tlaverify.models.modelcheck.resources import MemoryLimit, MemoryWatch, Resources
 from tlaverify.models.modelcheck.results import Coverage, Finding, Status
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTests
 from tlaverify.models.modelcheck.temporal import fairness_of
-from tlaverify.models.states.explore import State
+from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.unfold import unfold_head
@@ -38,6 +42,9 @@ COMPARED_STATES: Final = 500
 _NO_BEHAVIOUR: Final = (
     "no behaviour satisfies the fairness conditions, so the specification implies every property"
 )
+_NONE_FOUND: Final = "no fair behaviour was found"
+_OUTSIDE: Final = "an action under WF or SF is enabled in a state in which Next does not allow it"
+_TOO_LONG: Final = "it takes too long to check that Next allows each action under WF or SF"
 _HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
 
 
@@ -45,11 +52,13 @@ _HINT: Final = "check that each action under WF or SF is a part of the next-stat
 class FairnessDoubt:
     """Why the properties of a specification may hold vacuously.
 
-    is_fatal  whether the specification must not pass.  Otherwise the user gets a warning.
+    is_fatal    whether the specification must not pass.  Otherwise the user gets a warning.
+    is_certain  whether it is known that no behaviour is fair.
     """
 
     reason: str
     is_fatal: bool
+    is_certain: bool = False
 
     def make_finding(self, coverage: Coverage) -> Finding:
         return Finding(Status.NOT_CHECKED, coverage, reason=self.reason, hints=(_HINT,))
@@ -62,41 +71,49 @@ class FairnessDoubt:
 def check_fairness(
     instance: Instance,
     list_states: Callable[[], Sequence[State]],
-    limit: int,
-    resources: Resources = ONE_PROCESS,
+    limit: int | None,
+    resources: Resources,
+    may_grow: bool = True,
 ) -> FairnessDoubt | None:
-    """Look for a fair behaviour, and compare the fair actions with Next.  None if there is no doubt.
+    """Compare the fair actions with Next, and look for a fair behaviour.  None if there is no doubt.
 
     list_states  returns some reachable states, for the comparison.  It may raise NotExplored.
-    limit        the number of states after which the search for a behaviour gives up.
-
-    Raises MemoryLimit.
+    limit        the number of states after which the search for a behaviour gives up.  With None, it runs
+                 briefly, and only if the comparison fails: beyond a constraint, states may be very costly.
+    may_grow     whether the values may grow without end, so that the search must skip huge states.
     """
-    if looks_machine_closed(instance):
+    if is_fair_only_to_actions_of_next(instance):
         return None
-    found = _has_fair_behaviour(instance, limit, resources)
+    doubt = _compare_with_next(instance, list_states)
+    if doubt is None and limit is None:
+        return None
+    try:
+        found = _has_fair_behaviour(instance, limit or COMPARED_STATES, resources, may_grow)
+    except MemoryLimit as limit_reached:
+        return FairnessDoubt(f"{_NONE_FOUND}, and {limit_reached}", is_fatal=True)
     if found is False:
-        return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True)
-    is_tool_limit = False  # a limit of this program is no evidence against the specification
+        return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True, is_certain=True)
+    if found:  # other behaviours may still lack a fair continuation
+        return replace(doubt, is_fatal=False) if doubt and doubt.reason in (_OUTSIDE, _TOO_LONG) else None
+    doubt = doubt or FairnessDoubt("Next does not list each action under WF or SF", is_fatal=False)
+    return replace(doubt, reason=f"{_NONE_FOUND}, and {doubt.reason}")
+
+
+def _compare_with_next(
+    instance: Instance, list_states: Callable[[], Sequence[State]]
+) -> FairnessDoubt | None:
+    """The doubt that remains if no fair behaviour is found."""
     try:
         if _has_fair_step_outside_next(instance, list_states()):
-            reason = "an action under WF or SF is enabled in a state in which Next does not allow it"
-            is_tool_limit = instance.reach.cut  # Next may allow it for an element that was not tried
-        elif found or is_only_fairness(instance):
-            return None
-        else:
-            reason, is_tool_limit = "the specification has temporal conjuncts besides WF and SF", True
+            # Next may allow the step for an element of an infinite set that was not tried.
+            return FairnessDoubt(_OUTSIDE, is_fatal=not instance.reach.cut)
     except OutOfSteps:
-        reason = "it takes too long to check that Next allows each action under WF or SF"
+        return FairnessDoubt(_TOO_LONG, is_fatal=True)
     except (NotExplored, RecursionError):
-        if found:
-            return None
-        reason, is_tool_limit = "the actions under WF or SF cannot be compared with Next", True
-    if found:
-        return FairnessDoubt(reason, is_fatal=False)
-    if is_tool_limit:
-        return FairnessDoubt(f"no fair behaviour was found, and {reason}", is_fatal=False)
-    return FairnessDoubt(f"none was found, and {reason}", is_fatal=True)
+        return FairnessDoubt("the actions under WF or SF cannot be compared with Next", is_fatal=False)
+    if is_only_fairness(instance):
+        return None
+    return FairnessDoubt("the specification has temporal conjuncts besides WF and SF", is_fatal=False)
 
 
 def _has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool:
@@ -125,17 +142,21 @@ def _has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> 
         return not all(instance.call(holds, state) for holds in tests for state in states)
 
 
-def _has_fair_behaviour(instance: Instance, limit: int, resources: Resources) -> bool | None:
+def _has_fair_behaviour(instance: Instance, limit: int, resources: Resources, may_grow: bool) -> bool | None:
     """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states."""
+    earlier = set(instance.departures)
     try:
         with instance.allowing(_ITERATIONS_PER_STATE * limit + _SPARE_ITERATIONS):
-            found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory))
+            found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory), may_grow)
     except (NotExplored, OutOfSteps, RecursionError):
         return None
+    finally:
+        for departure in instance.run.departures.keys() - earlier:  # TLC may never reach these states
+            del instance.run.departures[departure]
     return None if instance.reach.cut and not found else found
 
 
-def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
+def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) -> bool | None:
     """Grow the graph depth first, because that soon reaches a cycle or a final state."""
     instance, tests = space.instance, StepTests(space)
     fairness = fairness_of(instance)
@@ -143,7 +164,7 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
     edges = NumberedEdges()
     roots: list[int] = []
     stack: list[int] = []
-    size = _FIRST_STATES
+    size, has_gaps = _FIRST_STATES, False
     while True:
         while len(edges.following) < size:
             memory.check()
@@ -154,6 +175,9 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
                 break
             key = stack.pop()
             if edges.numbers[key] not in edges.following:
+                if may_grow and is_huge(space.state(key)):
+                    has_gaps = True
+                    continue
                 others = [after for after in space.successors(key) if after != key]
                 edges.add([(key, *others)])
                 stack += others
@@ -163,7 +187,7 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch) -> bool | None:
         if search.find(fairness) is not None:
             return True
         if len(edges.following) < size:
-            return False
+            return None if has_gaps else False
         if size > limit:
             return None
         size *= _GROWTH

@@ -19,6 +19,7 @@ from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
 from tlaverify.models.modelcheck.fairness import COMPARED_STATES, FairnessDoubt, check_fairness
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
+from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.explore import State
@@ -158,25 +159,32 @@ def _rank_finding(finding: Finding) -> tuple[bool, ...]:
     )
 
 
-def check_fairness_of_small_instances(system: TransitionSystem) -> FairnessDoubt | None:
-    """The weakest doubt about the fairness; None if a small instance raises none, or if there is none."""
+def check_fairness_of_small_instances(
+    system: TransitionSystem, resources: Resources, has_liveness: bool
+) -> FairnessDoubt | None:
+    """The first doubt about the fairness.  It is fatal only if it is so for all sizes.
+
+    has_liveness  whether a proof may rest on the fairness.  If not, only a certain doubt counts.
+    """
 
     def list_states(instance: Instance) -> Sequence[State]:
         return instance.explore(COMPARED_STATES).states
 
-    doubts: list[FairnessDoubt] = []
+    first: FairnessDoubt | None = None
     for size in (*SIZES, 1) if system.fairness else ():
         instances: Sequence[Instance] = ()
         with suppress(NotExplored):
             instances = small_instances(system, size)[:1]
         for instance in instances:
-            doubt = check_fairness(instance, partial(list_states, instance), _MAX_FAIR_STATES)
-            if doubt is None:
+            doubt = check_fairness(instance, partial(list_states, instance), _MAX_FAIR_STATES, resources)
+            if doubt is not None and (has_liveness or doubt.is_certain):
+                first = first or doubt
+                if doubt.is_fatal:
+                    continue
+            if first is None:
                 return None
-            doubts.append(replace(doubt, reason=f"in small instances, {doubt.reason}"))
-            if not doubt.is_fatal:
-                return doubts[-1]
-    return doubts[0] if doubts else None
+            return replace(first, reason=f"in some small instances, {first.reason}", is_fatal=False)
+    return first and replace(first, reason=f"in small instances, {first.reason}")
 
 
 def lacks_initial_state(system: TransitionSystem) -> bool:

@@ -37,8 +37,11 @@ _Move: TypeAlias = tuple[StepTest | None, StepFilter | None, int, bool]
 """A transition of an automaton: its ``_guard``, its target, and whether an accepted cycle may take it."""
 
 _EDGES_PER_CHARGE: Final = 20_000
-_TRACE_ITERATIONS: Final = 2_000_000_000
-"""An accepted component is searched again for its trace.  That may take as long as a million states."""
+TRACE_ITERATIONS: Final = 2_000_000_000
+"""The steps of a trace, or of an accepted component, are computed again.
+
+That may take as long as a million states.
+"""
 _SLICE: Final = 2_000
 """The states from which a sweep starts at once.  In a wide graph, neighbouring slices share few nodes."""
 _MIN_SLICES: Final = 16
@@ -298,7 +301,7 @@ class _Product:
             return None
         # The search has reordered the pairs by what this process knew.  The trace must not depend on that.
         self._pairs = [(*own, set()) for own in self._filters]
-        with self._tests.instance.allowing(_TRACE_ITERATIONS):
+        with self._tests.instance.allowing(TRACE_ITERATIONS):
             found = self._accepted(self._edges, (accepted,), ())
         assert found is not None
         edges, required = found

@@ -38,13 +38,13 @@ _BIASES: Final = (1, 2, 3, 7)
 _MAX_INITIAL: Final = 200
 """Each walk takes one initial state, so more would not be used."""
 _ITERATIONS: Final = 20_000
-_CONSTANT_ITERATIONS: Final = 200_000
-"""For the constant terms, which the compiler evaluates once."""
 _ANSWERS: Final = 20
 """The limits for one evaluation: iterations of generated code, and questions to the slow evaluator.
 
 One costly term must not stall all walks.
 """
+_CONSTANT_ITERATIONS: Final = 200_000
+"""For the constant terms, which the compiler evaluates once."""
 _EVALUATIONS_PER_VALUE: Final = 5
 """The meter's charge for building a state or a function, which copies several values."""
 

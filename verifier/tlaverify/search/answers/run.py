@@ -28,7 +28,7 @@ from tlaverify.induction.engine.turns import (
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.question.opening import open_exploration
-from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+from tlaverify.induction.question.pacing import RUN_SECONDS, PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject, read_subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import variables_in
@@ -84,11 +84,6 @@ _FEW_CHECKS: Final = 4
 """With more checks, the searches begin with random walks of their own."""
 _NAMED_SECONDS: Final = 3.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
-_RUN_SECONDS: Final = 75.0
-"""If more states can decide the result, the run goes on for up to this many nominal seconds.
-
-A user still waits for that; ``verify check`` is for longer runs.
-"""
 _NAMED_BUDGET: Final = 5.0
 """The searches for named properties share this many budgets, because the user waits for each of them.
 
@@ -270,8 +265,8 @@ class _Session:
         if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
             self._warn(self._search.context.constants.offer_withheld())
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
-        if may_pass and may_fail and not only_named:
-            self._explore(self._max_states, _SECONDS_BEFORE_PASSING)
+        if may_pass and may_fail and self._exploration is not None:
+            self._paced.explore_before_passing(self._max_states, 0 if only_named else _SECONDS_BEFORE_PASSING)
         if self._needs_proof_of_no_deadlock() and not self._must_stay_open():
             self._solve([DEADLOCK], first)
         if self._exploration is not None:
@@ -308,12 +303,12 @@ class _Session:
             uncovered = [c for c in self._checks if c not in self._proofs or self._proofs[c].gap]
             uncovered += [ASSERTIONS] if has_assertions(self._subject) else []
             if not self._must_stay_open() and not all(map(self._is_violated, uncovered)):
-                paced.explore(limit, paced.spent + self._stretch(_RUN_SECONDS) - spent)
+                paced.explore(limit, paced.spent + self._stretch(RUN_SECONDS) - spent)
             limit = paced.limit
-            self._warn(paced.list_notes())
         if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
             exploration.explore_unreduced(min(_UNREDUCED_STATES, limit))
         exploration.finish(limit, self._proofs)
+        self._warn(paced.list_notes() if limit < self._max_states else ())
 
     def _stretch(self, seconds: float) -> float:
         """A larger budget buys more states.  A smaller one only shortens the searches, so it hides no bug."""
@@ -677,13 +672,17 @@ class _Session:
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._exploration is not None and self._exploration.coverage.states
         if not explored and INITIAL not in self._list_problems():
+            has_liveness = any(
+                c.kind is CheckKind.PROPERTY and not self._is_about_steps(c) for c in self._proofs
+            )
             if lacks_initial_state(system):
                 why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
-            elif (doubt := check_fairness_of_small_instances(system)) and doubt.is_fatal:
-                self._vacuity[FAIRNESS] = doubt.make_finding(Coverage())
-            elif doubt:
-                self._warn([doubt.make_warning()])
+            elif doubt := check_fairness_of_small_instances(system, self._options.resources, has_liveness):
+                if doubt.is_fatal:
+                    self._vacuity[FAIRNESS] = doubt.make_finding(Coverage())
+                else:
+                    self._warn([doubt.make_warning()])
         if INITIAL not in self._list_problems():
             self._warn(tuple(idle_actions(system)))
 
