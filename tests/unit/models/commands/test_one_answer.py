@@ -250,8 +250,8 @@ Small == x < 9"""
 def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
     folder: Folder, temporal: str, code: int, said: str
 ) -> None:
-    body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ {temporal}\nOk == x \\in Nat"
-    folder.module("M", f"{body}\nLive == <>(x = 0)")
+    body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x /\\ {temporal}\nLive == <>(x = 0)"
+    folder.module("M", f"{body}\nOk == x = 0 /\\ [][x' = x + 1]_x")
     assert folder.verify("infer M.tla -p Live") == code
     assert said in folder.output
     assert ("small instances" in folder.output) == bool(said)
@@ -268,12 +268,23 @@ Live == \A p \in P : <>(p \in x)"""
     assert "no behaviour satisfies the fairness" in folder.output
 
 
+def test_fairness_that_fails_beyond_a_constraint_is_found_for_a_liveness_property(folder: Folder) -> None:
+    body = r"""VARIABLE x
+Next == x < 10 /\ x' = x + 1
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(x = 10 /\ x' = -1)
+Few == x < 5
+Live == <>(x = -1)"""
+    folder.module("M", body, "SPECIFICATION Spec PROPERTY Live CONSTRAINT Few")
+    assert folder.verify("check M.tla") == 11
+    assert "no behaviour satisfies the fairness" in folder.output
+
+
 @pytest.mark.parametrize("temporal", ["WF_t(t' = t * 2)", "<>(t > 1)"])
 def test_the_check_of_fairness_reports_no_overflow_beyond_a_constraint(folder: Folder, temporal: str) -> None:
-    body = f"VARIABLE t\nSpec == t = 1 /\\ [][t' = 2 * t]_t /\\ {temporal}\nFew == t < 20\nOk == t > 0"
-    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CONSTRAINT Few")
+    body = f"VARIABLE t\nSpec == t = 1 /\\ [][t' = 2 * t]_t /\\ {temporal}\nFew == t < 20\nOk == <>(t > 1)"
+    folder.module("M", body, "SPECIFICATION Spec PROPERTY Ok CONSTRAINT Few")
     assert folder.verify("check M.tla") == 0
-    assert "warning" not in folder.output
+    assert "two-readings" not in folder.output
 
 
 def test_a_placeholder_for_the_naturals_does_not_make_a_model_pass(folder: Folder) -> None:

@@ -27,7 +27,7 @@ from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
-from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness
+from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness, may_need_fairness
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
@@ -492,14 +492,12 @@ class Exploration:
         coverage = checker.coverage
         # Beyond a constraint or the bound, the graph may have no end.
         is_whole = coverage.complete and not coverage.constraints
-        if self._is_bounded:  # the limit also sets the iterations, and these must fit the budget
-            max_states = min(max_states, max(coverage.states, _UNREDUCED_STATES))
         doubt = check_fairness(
             checker.model.instance,
             partial(checker.some_states, COMPARED_STATES),
-            max_states if is_whole else None,
             self._resources,
-            may_grow=not is_whole,
+            max_states if is_whole else None,
+            is_needed=is_whole or may_need_fairness(self._checks, self._system),
         )
         if doubt is None:
             return

@@ -8,14 +8,15 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch
 from tlaverify.models.modelcheck.machine_closure import (
@@ -24,16 +25,18 @@ from tlaverify.models.modelcheck.machine_closure import (
     looks_machine_closed,
 )
 from tlaverify.models.modelcheck.resources import MemoryLimit, MemoryWatch, Resources
-from tlaverify.models.modelcheck.results import Coverage, Finding, Status
+from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTests
 from tlaverify.models.modelcheck.temporal import fairness_of
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _FIRST_STATES: Final = 64
+_BRIEF_STATES: Final = 1_000
 _GROWTH: Final = 4
 _ITERATIONS_PER_STATE: Final = 2_000
 _SPARE_ITERATIONS: Final = 4_000_000
@@ -45,6 +48,8 @@ _NO_BEHAVIOUR: Final = (
 _NONE_FOUND: Final = "no fair behaviour was found"
 _OUTSIDE: Final = "an action under WF or SF is enabled in a state in which Next does not allow it"
 _TOO_LONG: Final = "it takes too long to check that Next allows each action under WF or SF"
+_FAULTS: Final = (_OUTSIDE, _TOO_LONG)
+"""These are reported even if a behaviour is fair, or if no check needs the fairness."""
 _HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
 
 
@@ -68,33 +73,49 @@ class FairnessDoubt:
         return Diagnostic("configuration", self.reason, severity="warning", notes=notes, hints=(_HINT,))
 
 
+def may_need_fairness(checks: Iterable[Check], system: TransitionSystem) -> bool:
+    """Whether a check is more than a conjunction of state predicates, ``[]P`` and ``[][A]_v``."""
+
+    def is_safety(formula: Term) -> bool:
+        if level_of(formula, system.definitions) is not Level.TEMPORAL:
+            return True
+        inner = unfold_head(formula, system.definitions)
+        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+            return is_safety(open_bind(inner)[1])
+        return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
+
+    return not all(is_safety(check.formula) for check in checks if check.formula is not None)
+
+
 def check_fairness(
     instance: Instance,
     list_states: Callable[[], Sequence[State]],
-    limit: int | None,
     resources: Resources,
-    may_grow: bool = True,
+    max_states: int | None = None,
+    is_needed: bool = True,
 ) -> FairnessDoubt | None:
     """Compare the fair actions with Next, and look for a fair behaviour.  None if there is no doubt.
 
     list_states  returns some reachable states, for the comparison.  It may raise NotExplored.
-    limit        the number of states after which the search for a behaviour gives up.  With None, it runs
-                 briefly, and only if the comparison fails: beyond a constraint, states may be very costly.
-    may_grow     whether the values may grow without end, so that the search must skip huge states.
+    max_states   the limit of an exploration that has found all states.  Without it, the search is brief,
+                 because the states may grow without end.
+    is_needed    whether to search even if the comparison shows no fault.
     """
-    if is_fair_only_to_actions_of_next(instance):
+    if looks_machine_closed(instance):
         return None
     doubt = _compare_with_next(instance, list_states)
-    if doubt is None and limit is None:
+    if not is_needed and (doubt is None or doubt.reason not in _FAULTS):
         return None
+    if doubt is not None and doubt.reason == _TOO_LONG and instance.work.is_bounded:
+        max_states = None  # the search would spend the iterations of all these states on the first one
     try:
-        found = _has_fair_behaviour(instance, limit or COMPARED_STATES, resources, may_grow)
+        found = _has_fair_behaviour(instance, max_states, resources)
     except MemoryLimit as limit_reached:
         return FairnessDoubt(f"{_NONE_FOUND}, and {limit_reached}", is_fatal=True)
     if found is False:
         return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True, is_certain=True)
     if found:  # other behaviours may still lack a fair continuation
-        return replace(doubt, is_fatal=False) if doubt and doubt.reason in (_OUTSIDE, _TOO_LONG) else None
+        return replace(doubt, is_fatal=False) if doubt and doubt.reason in _FAULTS else None
     doubt = doubt or FairnessDoubt("Next does not list each action under WF or SF", is_fatal=False)
     return replace(doubt, reason=f"{_NONE_FOUND}, and {doubt.reason}")
 
@@ -142,18 +163,24 @@ def _has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> 
         return not all(instance.call(holds, state) for holds in tests for state in states)
 
 
-def _has_fair_behaviour(instance: Instance, limit: int, resources: Resources, may_grow: bool) -> bool | None:
+def _has_fair_behaviour(instance: Instance, max_states: int | None, resources: Resources) -> bool | None:
     """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states."""
-    earlier = set(instance.departures)
+    limit, may_grow = max_states or _BRIEF_STATES, max_states is None
+    if may_grow:  # TLC may never reach these states, so a copy gets their departures
+        original, instance = instance, instance.for_system(instance.system)
+        instance.run.registers = dict(original.run.registers)
+        instance.work.is_bounded = True
+    was_cut = instance.reach.cut
     try:
         with instance.allowing(_ITERATIONS_PER_STATE * limit + _SPARE_ITERATIONS):
+            if may_grow and is_fair_only_to_actions_of_next(instance):  # a fair counter has no lasso
+                return True
             found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory), may_grow)
+        return None if instance.reach.cut and not found else found
     except (NotExplored, OutOfSteps, RecursionError):
         return None
     finally:
-        for departure in instance.run.departures.keys() - earlier:  # TLC may never reach these states
-            del instance.run.departures[departure]
-    return None if instance.reach.cut and not found else found
+        instance.reach.cut = was_cut  # this search does not make the exploration incomplete
 
 
 def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) -> bool | None:
@@ -175,9 +202,9 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) 
                 break
             key = stack.pop()
             if edges.numbers[key] not in edges.following:
-                if may_grow and is_huge(space.state(key)):
+                if may_grow and is_huge(space.state(key)) and not is_huge(space.state(roots[0])):
                     has_gaps = True
-                    continue
+                    break
                 others = [after for after in space.successors(key) if after != key]
                 edges.add([(key, *others)])
                 stack += others

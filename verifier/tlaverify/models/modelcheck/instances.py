@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import partial
 from itertools import chain
 from typing import Final
 
@@ -17,12 +16,16 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
-from tlaverify.models.modelcheck.fairness import COMPARED_STATES, FairnessDoubt, check_fairness
+from tlaverify.models.modelcheck.fairness import (
+    COMPARED_STATES,
+    FairnessDoubt,
+    check_fairness,
+    may_need_fairness,
+)
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
@@ -35,7 +38,6 @@ Two show most races, and quorums that differ from the whole set need three.
 _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
-_MAX_FAIR_STATES: Final = 1_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,31 +162,30 @@ def _rank_finding(finding: Finding) -> tuple[bool, ...]:
 
 
 def check_fairness_of_small_instances(
-    system: TransitionSystem, resources: Resources, has_liveness: bool
+    system: TransitionSystem, proved: Iterable[Check], resources: Resources
 ) -> FairnessDoubt | None:
     """The first doubt about the fairness.  It is fatal only if it is so for all sizes.
 
-    has_liveness  whether a proof may rest on the fairness.  If not, only a certain doubt counts.
+    If no proof rests on the fairness, only a certain doubt counts.
     """
+    is_needed = may_need_fairness(proved, system)
 
-    def list_states(instance: Instance) -> Sequence[State]:
-        return instance.explore(COMPARED_STATES).states
+    def check(instance: Instance) -> FairnessDoubt | None:
+        doubt = check_fairness(instance, lambda: instance.explore(COMPARED_STATES).states, resources)
+        return doubt if doubt and (is_needed or doubt.is_certain) else None
 
-    first: FairnessDoubt | None = None
-    for size in (*SIZES, 1) if system.fairness else ():
-        instances: Sequence[Instance] = ()
-        with suppress(NotExplored):
-            instances = small_instances(system, size)[:1]
-        for instance in instances:
-            doubt = check_fairness(instance, partial(list_states, instance), _MAX_FAIR_STATES, resources)
-            if doubt is not None and (has_liveness or doubt.is_certain):
-                first = first or doubt
-                if doubt.is_fatal:
-                    continue
-            if first is None:
-                return None
-            return replace(first, reason=f"in some small instances, {first.reason}", is_fatal=False)
-    return first and replace(first, reason=f"in small instances, {first.reason}")
+    def check_size(size: int) -> list[FairnessDoubt | None]:
+        try:
+            return [*map(check, small_instances(system, size)[:1])]
+        except NotExplored:
+            return []
+
+    doubts = [doubt for size in SIZES if system.fairness for doubt in check_size(size)]
+    if (first := next(filter(None, doubts), None)) is None:
+        return None
+    is_fatal = all(doubt and doubt.is_fatal for doubt in (*doubts, *check_size(1)))
+    where = "in small instances" if is_fatal else "in some small instances"
+    return replace(first, reason=f"{where}, {first.reason}", is_fatal=is_fatal)
 
 
 def lacks_initial_state(system: TransitionSystem) -> bool:

@@ -672,13 +672,10 @@ class _Session:
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._exploration is not None and self._exploration.coverage.states
         if not explored and INITIAL not in self._list_problems():
-            has_liveness = any(
-                c.kind is CheckKind.PROPERTY and not self._is_about_steps(c) for c in self._proofs
-            )
             if lacks_initial_state(system):
                 why = "none was found in small instances, so the proofs may be vacuous"
                 self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
-            elif doubt := check_fairness_of_small_instances(system, self._options.resources, has_liveness):
+            elif doubt := check_fairness_of_small_instances(system, self._proofs, self._options.resources):
                 if doubt.is_fatal:
                     self._vacuity[FAIRNESS] = doubt.make_finding(Coverage())
                 else:
