@@ -268,13 +268,16 @@ Live == \A p \in P : <>(p \in x)"""
     assert "no behaviour satisfies the fairness" in folder.output
 
 
-def test_fairness_that_fails_beyond_a_constraint_is_found_for_a_liveness_property(folder: Folder) -> None:
+@pytest.mark.parametrize("asked", ["Live", "Asked CONSTANT Safe <- Live"])
+def test_fairness_that_fails_beyond_a_constraint_is_found_for_liveness(folder: Folder, asked: str) -> None:
     body = r"""VARIABLE x
 Next == x < 10 /\ x' = x + 1
 Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(x = 10 /\ x' = -1)
 Few == x < 5
+Safe == [](x >= 0)
+Asked == Safe
 Live == <>(x = -1)"""
-    folder.module("M", body, "SPECIFICATION Spec PROPERTY Live CONSTRAINT Few")
+    folder.module("M", body, f"SPECIFICATION Spec PROPERTY {asked} CONSTRAINT Few")
     assert folder.verify("check M.tla") == 11
     assert "no behaviour satisfies the fairness" in folder.output
 

@@ -29,6 +29,7 @@ from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness, may_need_fairness
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
+from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
 from tlaverify.models.modelcheck.replicas import compute_chunk, pack_model
@@ -492,12 +493,16 @@ class Exploration:
         coverage = checker.coverage
         # Beyond a constraint or the bound, the graph may have no end.
         is_whole = coverage.complete and not coverage.constraints
+        # The search ignores VIEW, which may hide an endless history.
+        if is_whole and checker.model.view and is_fair_only_to_actions_of_next(checker.model.instance):
+            return
+        is_replaced = any(self.model.replaces_temporal(c.formula) for c in self._checks if c.formula)
         doubt = check_fairness(
             checker.model.instance,
             partial(checker.some_states, COMPARED_STATES),
             self._resources,
             max_states if is_whole else None,
-            is_needed=is_whole or may_need_fairness(self._checks, self._system),
+            is_needed=is_whole or is_replaced or may_need_fairness(self._checks, self._system),
         )
         if doubt is None:
             return

@@ -37,6 +37,9 @@ from tlaverify.models.systems.unfold import unfold_head
 
 _FIRST_STATES: Final = 64
 _BRIEF_STATES: Final = 1_000
+_BRIEF_SEEN: Final = 20_000
+_BRIEF_SIZE: Final = 200_000
+"""The limits of a brief search: the expanded states, their successors, and the parts of one state."""
 _GROWTH: Final = 4
 _ITERATIONS_PER_STATE: Final = 2_000
 _SPARE_ITERATIONS: Final = 4_000_000
@@ -111,7 +114,8 @@ def check_fairness(
     try:
         found = _has_fair_behaviour(instance, max_states, resources)
     except MemoryLimit as limit_reached:
-        return FairnessDoubt(f"{_NONE_FOUND}, and {limit_reached}", is_fatal=True)
+        is_fatal = max_states is not None or (doubt is not None and doubt.is_fatal)
+        return FairnessDoubt(f"{_NONE_FOUND}, and {limit_reached}", is_fatal)
     if found is False:
         return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True, is_certain=True)
     if found:  # other behaviours may still lack a fair continuation
@@ -202,7 +206,7 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) 
                 break
             key = stack.pop()
             if edges.numbers[key] not in edges.following:
-                if may_grow and is_huge(space.state(key)) and not is_huge(space.state(roots[0])):
+                if may_grow and (len(edges.numbers) > _BRIEF_SEEN or is_huge(space.state(key), _BRIEF_SIZE)):
                     has_gaps = True
                     break
                 others = [after for after in space.successors(key) if after != key]

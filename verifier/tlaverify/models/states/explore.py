@@ -50,10 +50,10 @@ class Reached:
         return out[::-1]
 
 
-def is_huge(state: State) -> bool:
+def is_huge(state: State, most: int = _MAX_STATE_SIZE) -> bool:
     """Whether the state has too many parts: elements at any depth, characters, and bytes of numbers."""
     size, todo = 0, list(state)
-    while todo and size <= _MAX_STATE_SIZE:
+    while todo and size <= most:
         value = todo.pop()
         if isinstance(value, int):
             size += value.bit_length() // 8
@@ -62,7 +62,7 @@ def is_huge(state: State) -> bool:
         elif isinstance(value, (frozenset, tuple, Function)):
             size += len(value)
             todo += value.values() if isinstance(value, Function) else value
-    return size > _MAX_STATE_SIZE
+    return size > most
 
 
 def explore(
