@@ -258,6 +258,15 @@ def test_fairness_is_checked_without_a_model_and_with_infinitely_many_states(
     assert folder.verify("infer M.tla -p Ok") == 0  # its proof does not rest on the fairness
 
 
+def test_an_infinite_choice_does_not_excuse_fairness_outside_next(folder: Folder) -> None:
+    body = r"""VARIABLE x
+Spec == x = 0 /\ [][\E n \in Nat : x' = n]_x /\ WF_x(x' = -1)
+Live == <>(x = 0)"""
+    folder.module("M", body)
+    assert folder.verify("infer M.tla -p Live") == 11
+    assert "Next does not allow it" in folder.output
+
+
 def test_fairness_that_only_one_process_can_satisfy_gets_a_warning(folder: Folder) -> None:
     body = r"""CONSTANT P
 VARIABLE x

@@ -130,8 +130,7 @@ def _compare_with_next(
     """The doubt that remains if no fair behaviour is found."""
     try:
         if _has_fair_step_outside_next(instance, list_states()):
-            # Next may allow the step for an element of an infinite set that was not tried.
-            return FairnessDoubt(_OUTSIDE, is_fatal=not instance.reach.cut)
+            return FairnessDoubt(_OUTSIDE, is_fatal=True)
     except OutOfSteps:
         return FairnessDoubt(_TOO_LONG, is_fatal=True)
     except (NotExplored, RecursionError):

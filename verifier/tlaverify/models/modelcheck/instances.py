@@ -22,6 +22,7 @@ from tlaverify.models.modelcheck.fairness import (
     check_fairness,
     may_need_fairness,
 )
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
@@ -181,6 +182,8 @@ def check_fairness_of_small_instances(
             return []
 
     doubts = [doubt for size in SIZES if system.fairness for doubt in check_size(size)]
+    if not doubts and is_needed and system.fairness and not looks_machine_closed(Instance(system, {})):
+        return FairnessDoubt("there is no small instance in which to check the fairness", is_fatal=False)
     if (first := next(filter(None, doubts), None)) is None:
         return None
     is_fatal = all(doubt and doubt.is_fatal for doubt in (*doubts, *check_size(1)))
