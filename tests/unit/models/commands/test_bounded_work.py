@@ -38,8 +38,9 @@ def test_check_has_no_budget_and_finishes_a_long_recursion(folder: Folder) -> No
 
 
 @pytest.mark.slow
-def test_an_error_behind_many_long_recursions_is_reported_with_its_trace(folder: Folder) -> None:
+@pytest.mark.parametrize("flags", ["--no-deadlock", "-p Ok"])
+def test_an_error_behind_many_long_recursions_is_reported_with_its_trace(folder: Folder, flags: str) -> None:
     step = "x' = x + (IF x = 350 THEN <<1>>[x] ELSE Paths(22 + (x % 2)) \\div Paths(22 + (x % 2)))"
     folder.module("M", f"{DEFINITIONS}Next == {step}\nOk == x = x", "INIT Init NEXT Next INVARIANT Ok")
-    assert folder.verify("infer M.tla --no-deadlock") == 10
+    assert folder.verify(f"infer M.tla {flags}") == 10
     assert "x = 350" in folder.output

@@ -41,7 +41,7 @@ class PacedExploration:
         self._exploration, self._max_states = exploration, max_states
         self.limit = 0
         self.spent = 0.0
-        self.is_costly = self._is_behind = False
+        self.is_costly = False
 
     def advance(self, states: int, seconds: float = inf) -> bool:
         """Go on towards ``states`` states and ``seconds`` of work.  Returns False at either limit."""
@@ -60,7 +60,6 @@ class PacedExploration:
             self.limit = _PROBED_STATES if self.is_costly else self.limit
         self._exploration.explore(self.limit, parallel=self._parallel)
         self.spent += get_seconds_spent() - began
-        self._is_behind |= self._exploration.coverage.states < self.limit  # it ran out of iterations
         self.limit = min(self._max_states, max(self.limit, self._exploration.coverage.states))
         if not self.is_unfinished():  # the checks of a finished model may have the user's whole limit
             self.limit = self._max_states
@@ -72,10 +71,13 @@ class PacedExploration:
             pass
 
     def explore_before_passing(self, states: int, seconds: float) -> None:
-        """Like ``explore``, but go on for a whole run while long evaluations hide even the first states."""
+        """Like ``explore``, but a costly recursion gets a whole run for the first states (ADR 115)."""
         self.explore(states, seconds)
-        while self.is_unfinished() and self._exploration.coverage.states < min(states, _FIRST_STATES):
-            if not self._is_behind or not self.advance(self._max_states, RUN_SECONDS):
+        checker = self._exploration.checker
+        while checker and checker.needs_states and checker.coverage.states < min(states, _FIRST_STATES):
+            if not checker.model.instance.work.has_recursion or not self.advance(
+                self._max_states, RUN_SECONDS
+            ):
                 break
 
     def list_notes(self) -> tuple[Diagnostic, ...]:

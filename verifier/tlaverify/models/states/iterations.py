@@ -30,11 +30,13 @@ class WorkCounter:
     """The work of one instance.
 
     is_bounded  whether recursive calls are iterations, and no call may go on for ever.
+    has_recursion  whether the generated code has a recursive definition.
     nodes       an estimate of the nodes that all calls have evaluated.
     """
 
     def __init__(self, is_bounded: bool) -> None:
         self.is_bounded = is_bounded
+        self.has_recursion = False
         self.nodes = 0
         self._charged = 0
 

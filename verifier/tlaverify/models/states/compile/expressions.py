@@ -475,6 +475,7 @@ class TermCompiler:
 
     def count_calls(self, body: str) -> str:
         """Let each evaluation of a recursive definition count as an iteration, if the work is bounded."""
+        self._work.has_recursion = True
         return f"step() or ({body})" if self._work.is_bounded else body
 
     def whole_step(self, bound: Mapping[Symbol, Var]) -> CodeScope:
