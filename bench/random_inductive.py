@@ -34,6 +34,7 @@ from tlaverify.language.semantics.load import KnownModules, load_module
 from tlaverify.models.modelcheck.model import default_system
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems import actions
 from tlaverify.solvers.schedule.options import Options
 
 DEPTH: Final = 3
@@ -101,6 +102,11 @@ FAULTS: Final[dict[str, tuple[Any, str, str]]] = {
     "a disjunct of an action is lost": (step.StepBuilder.merge, "if all(step.state", "if any(step.state"),
     "sequences are cut silently": (elements._pick_sequence, "most = known", "most = 1"),
     "EXCEPT keeps the old value": (construct._update, "(hit.holds, new)", "(hit.holds, old)"),
+    "splitting Next captures a parameter": (
+        actions._Splitter._bound,
+        "*self._outer",
+        "*(s.name for s in term.free)",
+    ),
     "the tail of <<>> is <<>>": (sequences._tail, "(s.exact, s.longer(0))", "(s.exact,)"),
 }
 

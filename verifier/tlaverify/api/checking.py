@@ -17,6 +17,7 @@ from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.api.model_task import ModelTask
 from tlaverify.api.selection import CheckSelection, select_module
 from tlaverify.api.suggest_infer import without_theorems
+from tlaverify.api.tables import answer_table, name_table, report_table
 from tlaverify.check.session.caching import Caches, open_caches
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.confirm import confirmed_run, disagreeing
@@ -176,7 +177,7 @@ def check_selection(
         pool.token = token
         result = _check_proofs(selection, request, observer, caches, pool)
     if result.run.stopped:
-        selection = replace(selection, models=())
+        selection = replace(selection, models=(), tables=())
     if selection.models:
         from tlaverify.api.model_checking import check_models
 
@@ -186,8 +187,29 @@ def check_selection(
         result = replace(result, run=replace(result.run, interrupted=interrupted), models=tuple(reports))
     if caches is not None:
         caches.outcomes.close()
+    result = _check_tables(selection, result, Job(request.options, selection.folders.roots), observer, token)
     with observer.protect_results():
         return replace(result, gaps=tuple(_account_for_files(selection, result, observer)))
+
+
+def _check_tables(
+    selection: CheckSelection,
+    result: CheckResult,
+    job: Job,
+    observer: CheckObserver,
+    token: Cancellation | None,
+) -> CheckResult:
+    """Add a report for each ``[[inductive]]`` table."""
+    job = replace(job, on_progress=observer.on_status, token=token or job.token)
+    for record in () if result.interrupted else selection.tables:
+        try:
+            report = report_table(record, answer_table(record, job))
+        except KeyboardInterrupt:
+            return replace(result, run=replace(result.run, interrupted=True))
+        with observer.protect_results():
+            result = replace(result, models=(*result.models, report))
+            observer.on_model(report, None)
+    return result
 
 
 def _check_proofs(
@@ -216,7 +238,9 @@ def _check_proofs(
     if request.advise and selection.proofs is not None:
         hints = advice.lines(run, project, search)
         run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
-        if not (run.interrupted or project.unreadable or project.unmatched or selection.models):
+        if not (
+            run.interrupted or project.unreadable or project.unmatched or selection.models or selection.tables
+        ):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
     return CheckResult(run, project, tuple(hints), strict=request.strict)
 
@@ -269,6 +293,10 @@ def _account_for_files(
     return [
         *problems,
         *selection_notes(left_out_models(selection.texts, selection.folders, selected), guessed),
+        *(
+            Diagnostic("model-selection", f"{name_table(record)} left out", severity="note")
+            for record in selection.left_out
+        ),
     ]
 
 

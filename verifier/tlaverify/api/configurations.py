@@ -18,6 +18,7 @@ from tlaverify.models.states.tlc.find import (
     is_guessed,
     is_model,
     module_of,
+    own_configurations,
 )
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 
@@ -92,10 +93,15 @@ def selected_records(
             )
         return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
     found = selected_models(texts, folders, skipped)
+    for text in (text for text in texts if text.endswith(".tla") and flags.names_steps and flags.selected):
+        # The flags say what to check, so no other file may change that because its name is similar.
+        named = [*map(Path, expand_pattern(text))]
+        own = [config for module in named for config in own_configurations(module) or [module]]
+        found[text] = [config for config in own if config in found[text] or config in named]
     if flags != NO_OVERRIDES and len(texts) == 1 and texts[0].endswith(".tla") and not found[texts[0]]:
-        modules = expand_pattern(texts[0])
-        if not configurations(modules, folders, ()):  # the flags alone describe the model
-            found[texts[0]] = [*map(Path, modules)]
+        files = expand_pattern(texts[0])
+        if not configurations(files, folders, ()):  # the flags alone describe the model
+            found[texts[0]] = [*map(Path, files)]
     return {
         text: [replace(flags, config=config, module=pair_module(config, texts)) for config in own]
         for text, own in found.items()

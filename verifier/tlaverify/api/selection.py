@@ -6,16 +6,19 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tlaverify.api.configurations import configurations, is_configuration, selected_records
-from tlaverify.api.job import Job, Module
+from tlaverify.api.configurations import configurations, is_configuration, named_modules, selected_records
+from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.api.tables import find_tables
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.find_modules import unmatched_diagnostics
 from tlaverify.check.session.folders import Folders
 from tlaverify.check.session.project import Project
+from tlaverify.check.session.selectors import IdSelector, parse_selector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.language.semantics.files import named_path
-from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
+from tlaverify.models.states.tlc.find import files_below, own_configurations
+from tlaverify.models.states.tlc.record import NO_OVERRIDES, InductiveRecord, ModelRecord
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +30,8 @@ class CheckSelection:
     with_models  the selectors that select a model.
     unmatched    those that select nothing of the kind that ``only`` asks for.
     project      the selected proofs, if they are read already.  The cache cannot stand in for unsaved texts.
+    tables       the ``[[inductive]]`` tables about the selected modules.
+    left_out     those among them that the flags exclude.
     """
 
     texts: Sequence[str]
@@ -38,11 +43,14 @@ class CheckSelection:
     with_models: Sequence[str] = ()
     unmatched: Sequence[str] = ()
     project: Project | None = None
+    tables: Sequence[InductiveRecord] = ()
+    left_out: Sequence[InductiveRecord] = ()
 
     def judge_selectors(self, project: Project) -> Project:
         """Give the project an error for each selector that matches neither a theorem nor a model."""
         project = _accept_selectors(project, set(self.with_models))
-        return _with_selection_errors(project, self.keywords, self.only, self.models, self.unmatched)
+        others: list[ModelRecord | InductiveRecord] = [*self.models, *self.tables]
+        return _with_selection_errors(project, self.keywords, self.only, others, self.unmatched)
 
 
 def select_paths(
@@ -73,6 +81,10 @@ def select_paths(
         unmatched = [*filter(is_configuration, texts)]
     else:
         unmatched = [text for text in texts if proofs is None and not found.get(text)]
+    tables = _select_tables(texts, folders)
+    is_narrowed = bool(keywords or only or given != NO_OVERRIDES)
+    with_tables = [] if is_narrowed else [text for text, own in tables.items() if own]
+    records = [*dict.fromkeys(record for own in tables.values() for record in own)]
     return CheckSelection(
         texts,
         folders,
@@ -80,9 +92,27 @@ def select_paths(
         only,
         proofs=proofs,
         models=[*models.values()],
-        with_models=[text for text, own in found.items() if own],
+        with_models=[*(text for text, own in found.items() if own), *with_tables],
         unmatched=unmatched,
+        tables=() if is_narrowed else records,
+        left_out=records if is_narrowed else (),
     )
+
+
+def _select_tables(texts: Sequence[str], folders: Folders) -> dict[str, list[InductiveRecord]]:
+    """For each selector, the tables about the modules that it names as a whole."""
+
+    def list_files(paths: Sequence[Path]) -> list[Path]:
+        """The paths, and a module of each folder below them.  Their settings lie above these."""
+        below = (file for top in paths if top.is_dir() for file in files_below(top, (".tla",)))
+        return [*paths, *{file.parent: file for file in below}.values()]
+
+    if not texts:
+        return {"": find_tables([Path("tlaverify.toml"), *list_files(folders.paths or (Path(),))], None)}
+    if any(isinstance(parse_selector(text), IdSelector) and "!" in text for text in texts):
+        return {}  # the files only say where to look for a theorem
+    named = {text: [*map(Path, named_modules([text], folders))] for text in texts}
+    return {text: find_tables(list_files(paths), paths) for text, paths in named.items()}
 
 
 def select_module(
@@ -102,6 +132,8 @@ def select_module(
     path, workspace = job.workspace(module)
     texts, folders = [str(path)], Folders(roots=tuple(job.roots))
     found = {} if selector or only == "proofs" else configurations(texts, folders, skip_models)
+    if found and given.names_steps and given.selected:
+        found = {config: config for config in own_configurations(path) or [path]}
     if given != NO_OVERRIDES and not found:
         if selector or only == "proofs" or configurations(texts, folders, ()):
             raise UsageProblem("the arguments are about a TLC model, but none is selected")
@@ -111,6 +143,9 @@ def select_module(
         project = Project((), partial=True, workspace=lambda: workspace)
     else:
         project = add_cited(job.project(module, selector))
+    tables = [] if selector else find_tables([path], [path])
+    # A table reads the saved files.
+    is_narrowed = bool(only or given != NO_OVERRIDES or job.texts or isinstance(module, ModuleText))
     return CheckSelection(
         texts,
         folders,
@@ -118,6 +153,8 @@ def select_module(
         proofs=None if only == "models" else texts,
         models=[replace(given, config=config, module=unsaved) for config in found.values()],
         project=project,
+        tables=() if is_narrowed else tables,
+        left_out=tables if is_narrowed else (),
     )
 
 
@@ -135,7 +172,7 @@ def _with_selection_errors(
     project: Project,
     keywords: str | None,
     only: str | None,
-    files: Sequence[ModelRecord],
+    files: Sequence[ModelRecord | InductiveRecord],
     unmatched: Sequence[str],
 ) -> Project:
     """Add an error if there is nothing to check, so that such a report does not look like a success."""

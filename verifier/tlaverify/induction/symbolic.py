@@ -5,20 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import pairwise
-from typing import Final
 
-from tlaverify.induction.finite.problem import FixedSystem, State, list_tlc_operators
+from tlaverify.encodings.finite.environment import TermDependencies
+from tlaverify.induction.finite.last_check import LastCheck, make_trace
+from tlaverify.induction.finite.problem import AS_IN_TLC, FixedSystem, list_tlc_operators
 from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollEvent, UnrollTask, unroll
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.readings import FREE_CHOICE
-from tlaverify.models.evaluate.action_taken import ActionTaken
-from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.modelcheck.decision import Proof
 from tlaverify.models.modelcheck.exploration import Exploration
-from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
+from tlaverify.models.modelcheck.model import FiniteModel, TlcModel
 from tlaverify.models.modelcheck.results import (
     DEADLOCK,
     MODEL,
@@ -30,19 +28,12 @@ from tlaverify.models.modelcheck.results import (
     Violation,
 )
 from tlaverify.models.modelcheck.warnings import stub_problem
-from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.overrides.table import override_of
-from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.models.traces.trace import Trace, action_between
 from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_calls
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-_ARGUMENT_ITERATIONS: Final = 2_000
-"""A step of a trace is shown without its arguments if they take longer to find."""
 
 
 class SymbolicExploration(Exploration):
@@ -76,14 +67,12 @@ class SymbolicExploration(Exploration):
         terms = self._evaluated_terms(replace(finite, symmetry=None, view=None))
         if why := stub_problem(terms, definitions, instance.replaced):
             self._add_problem(MODEL, why, (HOISTING_HINT, FREE_CHOICE))
-        for name in list_tlc_operators(terms, instance, definitions):
-            self._add_problem(MODEL, f"--symbolic cannot evaluate {name} as TLC does")
-        for symbol in symbols_under(terms, definitions):
-            row = None if symbol in instance.replaced else override_of(symbol)
-            if row and row.differs:
-                self._warn(
-                    f"--symbolic uses the definition of {symbol.name}", f"without it, {row.differs}", "note"
-                )
+        for name in list_tlc_operators(terms, instance, definitions, is_exact=False):
+            self._add_problem(
+                MODEL, f"--symbolic cannot evaluate {name} as TLC does", ("leave out this flag",)
+            )
+        if any(TermDependencies(definitions).of(term).chooses for term in terms):
+            self._warn(f"with --symbolic, {AS_IN_TLC}", "TLA+ and Apalache allow other choices, too", "note")
 
     def _start(self, finite: FiniteModel) -> None:
         if self._problems:
@@ -122,44 +111,56 @@ class SymbolicExploration(Exploration):
             with WorkerPool(replace(self._options, jobs=1)) as pool, suppress(_FirstViolation):
                 pool.token = self._token
                 run_calls([WorkerCall(unroll, self._task)], pool, receive)
+                self._check_last(self._task, pool)
+
+    def _check_last(self, task: UnrollTask, pool: WorkerPool) -> None:
+        """Test the invariants that have no violation so far with the model checker."""
+        assert self._finite is not None
+        finite = self._finite
+        open_ = {n: c.formula for n, c in self._invariants.items() if c.formula and c not in self._violated}
+        if not open_:
+            return
+        test = LastCheck(self._system, finite.instance, task.system, pool)
+        traces = test.find_violations(open_, finite.constraints.values(), finite.action_constraints.values())
+        for name, trace in traces.items():
+            if len(trace.actions) <= self._depth:
+                self._report_violation(name, Violation(trace, shortest=False))
+
+        name, longest = self.model.name, None if self._reached is None else self._reached.longest
+        if (
+            DEADLOCK not in self._checks
+            and self.model.record.deadlock is not False
+            and not finite.constraints
+        ):
+            steps = longest if longest is not None else test.find_deadlock()
+            if steps is not None and steps < self._depth:
+                message = f"a behaviour of {name} ends in a deadlock after {plural(steps, 'step')}"
+                self._warn(
+                    message, "unlike Apalache, --symbolic lets that pass; --no-deadlock hides this warning"
+                )
+
+    def _report_violation(self, name: str, violation: Violation) -> None:
+        check = self._invariants[name]
+        self._violated[check] = Finding(Status.VIOLATED, self._coverage, violation)
+        self.listener.violated(check, self._violated[check])
 
     def _record(self, event: UnrollEvent | CallFailure) -> None:
         if isinstance(event, DepthChecked):
             self._reached = event
             self.listener.status(f"depth {event.depth} of {self._depth} is checked in {self.model.name}")
         elif isinstance(event, ShortestViolation):
-            check = self._invariants[event.name]
-            self._violated[check] = Finding(
-                Status.VIOLATED, self._coverage, Violation(self._make_trace(event))
+            assert self._task is not None and self._finite is not None
+            instance, formula = (
+                self._finite.instance.for_system(self._system),
+                self._invariants[event.name].formula,
             )
-            self.listener.violated(check, self._violated[check])
+            assert formula is not None
+            trace = make_trace(instance, self._task.system, formula, event.states, event.witnesses)
+            self._report_violation(event.name, Violation(trace))
         elif isinstance(event, CallFailure) and event.is_defect:
             raise DiagnosticError([Diagnostic("internal", f"the symbolic search has failed: {event.reason}")])
         else:
             self._stopped = event.reason
-
-    def _make_trace(self, found: ShortestViolation) -> Trace:
-        assert self._task is not None and self._finite is not None
-        instance, fixed = self._finite.instance, self._task.system
-        actions = (
-            self._name_step(instance, fixed.interpret(*step, found.witnesses), step)
-            for step in pairwise(found.states)
-        )
-        states = tuple({v: state[v] for v in fixed.variables} for state in found.states)
-        formula = self._invariants[found.name].formula
-        assert formula is not None
-        return Trace(instance, formula, states, tuple(actions))
-
-    def _name_step(self, instance: Instance, meaning: Interpretation, step: Sequence[State]) -> ActionTaken:
-        for number, action in enumerate(self._system.actions):
-            if truth(action.closed, meaning) is True:
-                if action.parameters and self._system is instance.system:
-                    before, after = (tuple(state[v] for v in self._system.variables) for state in step)
-                    instance.allow(_ARGUMENT_ITERATIONS)
-                    with suppress(NotExplored, OutOfSteps):
-                        return action_between(instance, number, before, after)
-                return ActionTaken(action.name)
-        return ActionTaken("Next")
 
     def finding(self, check: Check) -> Finding:
         if self._task is None:
@@ -174,6 +175,8 @@ class SymbolicExploration(Exploration):
             return unchecked
         text = f"no violation within {' and '.join([plural(reached.depth, 'step'), *self._generated])}"
         text += f", but only with these bounds: {'; '.join(reached.bounds)}" if reached.bounds else ""
+        if reached.longest is not None:
+            text += f"; no behaviour has more than {plural(reached.longest, 'step')}"
         if reached.depth < self._depth:
             return replace(unchecked, reason=f"{text}; then {self._stopped}")
         return Finding(Status.NOT_CHECKED if reached.bounds else Status.BOUNDED, self._coverage, reason=text)

@@ -120,6 +120,7 @@ class CircuitSolver:
         self._required: list[Lit] = []
         self._solver: SatSolver | Solver = SatSolver(circuit, (), max(1, int(budget * _CONFLICTS)))
         self._sent = 0
+        self._refuted: frozenset[Lit] | None = None
 
     def require(self, *lits: Lit) -> None:
         """Require all these literals to be true in all further models."""
@@ -139,7 +140,14 @@ class CircuitSolver:
         else:
             for lit in new:
                 self._solver.require(lit)
-        return self._solver.is_satisfiable([lit for lit in assumed if lit != TRUE])
+        lits = [lit for lit in assumed if lit != TRUE]
+        answer = self._solver.is_satisfiable(lits)
+        self._refuted = frozenset(lits) if answer is False else None
+        return answer
+
+    def has_refuted(self, assumed: Iterable[Lit]) -> bool:
+        """Whether the last query was unsatisfiable, and assumed nothing but these literals."""
+        return self._refuted is not None and self._refuted.issubset(assumed)
 
     def read_assignment(self) -> Assignment:
         return self._solver.read_assignment()

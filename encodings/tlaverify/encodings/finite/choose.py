@@ -37,6 +37,7 @@ def ground_choose(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame
     if domain is not None:
         elements, defined = grounder.list_elements(grounder.value(domain, env, frame))
     elif grounder.has_integers and not all(is_builtin(part, "~") for part in conjuncts(term.body)):
+        grounder.give_up(term)
         return None
     else:
         grounder.cut("an unbounded CHOOSE gives a new model value")

@@ -13,7 +13,7 @@ from typing import Final
 from tlaverify.encodings.finite.binding import bind_row, list_rows
 from tlaverify.encodings.finite.choose import list_arms
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
-from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS
+from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, elements_of
 from tlaverify.encodings.finite.elements import pick_element
 from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder
@@ -23,6 +23,7 @@ from tlaverify.encodings.finite.step import SymbolicState
 from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
+    ListedSet,
     Space,
     Symbolic,
     SymbolicFunction,
@@ -33,13 +34,16 @@ from tlaverify.encodings.finite.symbolic import (
     split,
 )
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.models.evaluate.kinds import all_alike
+from tlaverify.models.evaluate.kinds import Kind as ValueKind
+from tlaverify.models.evaluate.kinds import all_alike, function_of, join, kind_of, set_of
 from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Value
 
 _MAX_INTEGER: Final = 2**31 - 1
 """TLC reports an overflow beyond it."""
 _UNSUPPORTED: Final = ("ENABLED", "UNCHANGED", "[]_", "<<>>_")
+_COMPARING: Final = ("=", "\\in", "\\subseteq", "\\cap", "\\cup", "\\", "{}")
 
 _Conjunct = tuple[Term, Env]
 
@@ -111,6 +115,12 @@ class TermDefinedness:
         if is_builtin(term, "="):  # TLC lists the sets that it compares
             sides = (or_undefined(self.grounder.value(operand, env, frame)) for operand in term.args)
             yield from (FALSE for side in sides if estimate_size(self.grounder, side) > MAX_ELEMENTS)
+        if is_builtin_of(term, _COMPARING):  # the grounder takes for granted that values of two kinds differ
+            operands = [or_undefined(self.grounder.value(operand, env, frame)) for operand in term.args]
+            kinds = [_find_kind(o) for o in operands if not isinstance(o, Space | LazySet)]
+            if is_builtin(term, "\\in") and len(kinds) == len(operands):
+                kinds[0] = set_of(kinds[0])
+            yield FALSE if join(kinds) is None else TRUE
         # The grounder does not look at the second set if the first is empty.
         if is_builtin_of(term, ("\\subseteq", "\\cap", "\\cup", "\\")):
             yield from (self._is_set(self.grounder.value(operand, env, frame)) for operand in term.args)
@@ -157,6 +167,20 @@ class TermDefinedness:
     def _is_set(self, value: Symbolic | None) -> Lit:
         cases = split(or_undefined(value))
         return self._circuit.any_case([g for g, case in cases if isinstance(case, (*SETS, LazySet, Space))])
+
+
+def _find_kind(value: Symbolic) -> ValueKind | None:
+    """The kind that all possible values share, so that TLC can compare them; None if there is none."""
+    if isinstance(value, Choice | Cases):
+        return join(_find_kind(case) for _, case in split(value))
+    if isinstance(value, SymbolicSet | ListedSet):
+        return set_of(join(_find_kind(element) for element, _ in elements_of(value)))
+    if isinstance(value, SymbolicFunction):
+        results = {key: _find_kind(item) for key, item in value.items.items()}
+        return function_of(join(map(kind_of, results)), results)
+    if isinstance(value, SymbolicInt):
+        return kind_of(0)
+    return kind_of(tabulate(value)) if isinstance(value, Value) else None
 
 
 class StepDefinedness:

@@ -109,6 +109,7 @@ def _ground_enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Te
     # The expansion takes the free variables for constants, but an argument may be an action.
     has_arguments = any(isinstance(a := env.get(symbol), SymbolicThunk) and a.mask for symbol in t.free)
     if found is None or has_arguments:
+        g.give_up(t)
         return two_valued(g.circuit.new_input())
     return g.formula(found, env, frame)
 

@@ -34,6 +34,7 @@ from tlaverify.encodings.finite.symbolic import (
     Elements,
     ListedSet,
     OpaqueSequence,
+    Space,
     Symbolic,
     Ternary,
     TooLarge,
@@ -113,6 +114,7 @@ class Grounder:
     steps         the largest number of formulas; beyond it, the obligation counts as too large.
     everything    the range of unbounded quantifiers.
     cuts          in words, each way in which the circuit has left out values.
+    unsupported   the terms that have a meaning in TLA+, but that the circuit leaves undefined.
     generated     if set, the n of the user's ``Gen(n)``, at which new unknowns are cut.
     bound_length  if set, it tells a proved bound on the length of each new unknown sequence.
     """
@@ -145,6 +147,7 @@ class Grounder:
         self.bound_length: Callable[[], int | OpaqueSequence | None] | None = None
         self.generated: int | None = None
         self.cuts: Final[dict[str, None]] = {}
+        self.unsupported: Final[dict[Term, None]] = {}
         self.memberships: list[Lit] = []
         self.witnesses: list[Symbolic] = []
         self.witnessed: list[Witnessed] = []
@@ -167,6 +170,9 @@ class Grounder:
 
     def cut(self, bound: str) -> None:
         self.cuts[bound] = None
+
+    def give_up(self, term: Term) -> None:
+        self.unsupported[term] = None
 
     def cut_size(self, size: int, bound: str) -> int:
         """The size at which a new unknown is cut.  ``bound`` describes our own ``size``."""
@@ -263,7 +269,11 @@ class Grounder:
             return None
         op = term.op
         if (op.scope, op.name) in NATIVE:
-            return self._measure_set(op.name, self.value(term.args[0], env, frame))
+            members = self.value(term.args[0], env, frame)
+            measure = self._measure_set(op.name, members)
+            if measure is None and isinstance(members, Space):
+                self.give_up(term)
+            return measure
         if (operator := self._find_operator(op, env)) is not None:
             self.spend(1)
             is_fold = (op.scope, op.name) in _COMPUTED
@@ -284,6 +294,9 @@ class Grounder:
         if name in _BRANCHING:
             arms = list_arms(self, term, env, frame)
             return self.combine.merge([(guard, self.value(arm, env, frame)) for guard, arm in arms])
+        if name == "\\cdot":
+            self.give_up(term)
+            return None
         if name in RULES:
             return self._as_boolean(self.formula(term, env, frame))
         if name == "UNION" and isinstance(args[0], Bind) and args[0].binder is Binder.MAP:

@@ -70,7 +70,9 @@ def ground_domains(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFram
     """The set for each bound variable.  Without one, an exact grounder knows nothing of its values."""
     guards = membership_guards(term)
     everything = None if grounder.has_integers else frozenset(grounder.everything)
-    domains = (bound.domain or guards.get(bound.symbol) for bound in term.bounds)
+    domains = [bound.domain or guards.get(bound.symbol) for bound in term.bounds]
+    if everything is None and None in domains:
+        grounder.give_up(term)
     return [or_undefined(everything if d is None else grounder.value(d, env, frame)) for d in domains]
 
 

@@ -133,10 +133,14 @@ def ground_fold(grounder: Grounder, term: Apply, env: Env, frame: SymbolicFrame)
     elements, defined = list_distinct(grounder, over)
     marker = SymbolicThunk(ref(total), {}, 0)
     operators = _list_accumulators(grounder, step, {**arguments, total: marker, element: Choice({})}, marker)
-    if grounder.is_exact and (len(operators) > 1 or None in operators):
-        if len(elements) <= _MAX_PERMUTED:
-            return None
-        grounder.cut(f"{term.op.name} takes the elements in TLC's order")
+    depends_on_order = len(operators) > 1 or None in operators
+    if depends_on_order and grounder.is_exact and len(elements) <= _MAX_PERMUTED:
+        return None
+    if depends_on_order and len(elements) > 1 and grounder.has_integers:
+        if not all(isinstance(element, Value) for element, _ in elements):  # they cannot be sorted
+            grounder.cut(f"{term.op.name} takes unknown elements in the order of the text")
+        elif grounder.is_exact:
+            grounder.cut(f"{term.op.name} takes the elements in TLC's order")
     return add_up(elements[::-1] if bool(fold.at) != grounder.descending else elements, defined)
 
 

@@ -37,7 +37,7 @@ from tlaverify.encodings.finite.symbolic import (
     or_undefined,
     two_valued,
 )
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Value
 
@@ -94,6 +94,7 @@ class StepBuilder:
             (variable,) = error.args
             if variable not in self._bits:
                 raise TooLarge from None
+            self._grounder.give_up(ref(variable) if self._before is None else builtin("'", ref(variable)))
             return self.build(formula, env, {**(given or {}), variable: self._fill(variable)})
         filled = {v: self._fill(v) for v in self._variables if any(v not in step.state for step in steps)}
         return self.merge([SymbolicStep(guard, filled | own) for guard, own in steps])

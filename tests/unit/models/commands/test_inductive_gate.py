@@ -62,10 +62,11 @@ def test_a_weaker_check_is_a_regression(folder: Folder, settings: str, file: str
     assert Path(LEDGER).read_bytes() == before
 
 
-def test_more_constants_pass_and_another_statement_needs_a_review(folder: Folder) -> None:
+def test_more_constants_and_another_statement_need_a_review(folder: Folder) -> None:
     record(folder, FIXED)
     folder.edit("M.tla", "2..3", "1..3")
-    assert folder.verify("ledger check") == 0, folder.output
+    assert folder.verify("ledger check") == 13 and "constants N = 1 is new" in folder.output
+    assert folder.verify("ledger update") == 0, folder.output
     folder.edit("M.tla", "0..3", "0..9")
     assert folder.verify("ledger check") == 13
     assert folder.verify("ledger update") == 0

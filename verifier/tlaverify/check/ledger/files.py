@@ -10,11 +10,11 @@ import json
 from collections import Counter
 from collections.abc import Collection
 from contextlib import suppress
-from dataclasses import fields
+from dataclasses import asdict, fields
 from pathlib import Path
 from typing import Final, TypeVar
 
-from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger
+from tlaverify.check.ledger.model import FORMAT, STRENGTHS, InductiveLedger, Ledger, ModelLedger, QuestionPart
 from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.results import VERDICTS
 from tlaverify.solvers.schedule.hints import render_hints
@@ -177,6 +177,13 @@ def render_ledger(ledger: Ledger | ModelLedger | InductiveLedger) -> str:
 
 
 def _json(value: object) -> str:
+    if isinstance(value, tuple) and any(isinstance(part, QuestionPart) for part in value):
+        # With one part in each line, a diff shows what has changed.
+        parts = (
+            _json({key: text for key, text in asdict(part).items() if text or key == "name"})
+            for part in value
+        )
+        return "[\n    " + ",\n    ".join(parts) + "\n  ]"
     return json.dumps(value, ensure_ascii=False)
 
 

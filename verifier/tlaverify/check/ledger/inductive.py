@@ -11,7 +11,7 @@ from tlaverify.check.ledger.model import STRENGTHS, InductiveLine
 def compare_inductive(
     module: str, old: Sequence[InductiveLine], new: Sequence[InductiveLine]
 ) -> Iterator[Change]:
-    """A weaker answer is a regression.  A new check or a changed statement needs a review."""
+    """A weaker answer is a regression.  A new check, and any other change of a question, needs a review."""
     listed, found = ({line.check: line for line in lines} for lines in (old, new))
     for check in listed | found:
         before, now = listed.get(check), found.get(check)
@@ -20,24 +20,38 @@ def compare_inductive(
             yield Change("ledger-weaker", name, f"{what} is gone")
         elif before is None:
             yield Change("ledger-model", name, f"{what} is new", hints=(ACCEPT,))
-        elif losses := tuple(_list_losses(before, now)):
-            yield Change("ledger-weaker", name, f"{what} is weaker than in the ledger", losses)
-        elif before.statement != now.statement:
-            yield Change("ledger-model", name, f"the statement of {what} has changed", hints=(ACCEPT,))
         elif before != now:
-            yield Change("", name, f"{what} is stronger than in the ledger")
+            differences = dict(_list_differences(before, now))
+            if any(differences.values()):
+                yield Change(
+                    "ledger-weaker", name, f"{what} is weaker than in the ledger", tuple(differences)
+                )
+            else:
+                message = f"{what} asks another question than in the ledger"
+                yield Change("ledger-model", name, message, tuple(differences), hints=(ACCEPT,))
 
 
-def _list_losses(before: InductiveLine, now: InductiveLine) -> Iterator[str]:
-    """A result for larger constants does not imply one for smaller constants, so each choice must stay."""
-    if STRENGTHS.index(now.strength) < STRENGTHS.index(before.strength):
-        yield f"its strength is `{now.strength}`, was `{before.strength}`"
-    elif before.strength != "failed":
-        yield from (
-            f"{name} is no longer checked" for name in before.invariants if name not in now.invariants
-        )
-        if now.strength != "proved":
-            yield from (
-                f"it is no longer checked for {c}" for c in before.constants if c not in now.constants
-            )
-        yield from (f"it now depends on {limit}" for limit in now.limits if limit not in before.limits)
+def _list_differences(before: InductiveLine, now: InductiveLine) -> Iterator[tuple[str, bool]]:
+    """Each difference in words, and whether something that was checked may no longer be."""
+    if now.strength != before.strength:
+        is_lower = STRENGTHS.index(now.strength) < STRENGTHS.index(before.strength)
+        yield f"its strength is `{now.strength}`, was `{before.strength}`", is_lower
+    if "failed" in (before.strength, now.strength):  # such a line records no question
+        return
+    old, new = ({(part.kind, part.name): part for part in line.question} for line in (before, now))
+    # What is gone may have been a part of the check, and what is new may limit it.
+    covering, limiting = {"invariant"}, {"replacement", "bound"}
+    if now.strength != "proved":  # a result for larger constants does not imply one for smaller ones
+        covering |= {"constants", "replacement"}
+    if not any(part.kind == "constants" and not part.origin for part in now.question):
+        limiting.add("assumption")
+    for key in old | new:
+        kind, title = key[0], " ".join(key).strip()
+        if key not in new:
+            yield f"{title} is gone", kind in covering
+        elif key not in old:
+            yield f"{title} is new", kind in limiting
+        elif old[key].meaning != new[key].meaning:
+            yield f"{title} has changed", kind in limiting
+        elif old[key].origin != new[key].origin:
+            yield f"{title} comes from {new[key].origin}, and came from {old[key].origin}", False

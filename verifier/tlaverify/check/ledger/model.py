@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from hashlib import sha256
 
 from tlaverify.kernel.sequent import Place
 
@@ -108,21 +109,35 @@ STRENGTHS = ("failed", "bounded", "holds", "proved")
 """Of an inductive invariant: none, within the user's bounds, for some constants, and for all."""
 
 
-@dataclass(frozen=True, slots=True)
-class InductiveLine:
-    """The answer to an ``[[inductive]]`` table, which ``check`` names.
+@dataclass(frozen=True, slots=True, order=True)
+class QuestionPart:
+    """One thing that decides what an answer means.  ``induction/question/record.py`` lists them.
 
-    statement  the digest of the claim that the specification implies the invariants.
-    constants  each choice of the constants for which it holds; none if it is proved.
-    limits     the assumptions, the replaced definitions and the bounds on which the answer depends.
+    kind     Init, Next, invariant, assertions, constants, replacement, bound or assumption.
+    name     what tells it from others of its kind: a name, a variable, a formula or values.
+    meaning  its digest, which covers the definitions that it uses; empty if the name says everything.
+    origin   for an assumption: ``ASSUME``, ``--assume``, or the file that has suggested it.  For
+             constants, it is ``--cinit`` if their values are not listed.
     """
 
+    kind: str
+    name: str
+    meaning: str = ""
+    origin: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveLine:
+    """The answer to an ``[[inductive]]`` table, which ``check`` names.  A failed one has no ``question``."""
+
     check: str
-    statement: str
     strength: str
-    invariants: tuple[str, ...] = ()
-    constants: tuple[str, ...] = ()
-    limits: tuple[str, ...] = ()
+    question: tuple[QuestionPart, ...] = ()
+
+    @property
+    def statement(self) -> str:
+        """A digest of the whole question; empty if there is none."""
+        return sha256(ascii(self.question).encode()).hexdigest()[:24] if self.question else ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -118,6 +118,10 @@ def write_proofs(
     if text is None:
         console.text(f"{file} is not written, because the proofs fail when combined; --property selects one")
         return None
+    if file.is_file():
+        from tlaverify.induction.table.earlier_proof import require_same_assumptions
+
+        require_same_assumptions(file, read_source(file).text, text)
     write_generated(file, text)
     console.text(
         f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")

@@ -17,9 +17,18 @@ from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
 from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
-from tlaverify.encodings.finite.symbolic import Ternary, or_undefined
+from tlaverify.encodings.finite.symbolic import Ternary, negate, or_undefined
+from tlaverify.induction.finite.holds import Holds, conclude_holds
 from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
-from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
+from tlaverify.induction.finite.problem import (
+    AS_IN_TLC,
+    TOO_LARGE,
+    FixedSystem,
+    State,
+    describe_overflow,
+    describe_unsupported,
+    show_briefly,
+)
 from tlaverify.induction.finite.states import make_state
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.models.evaluate.values import Undefined, Value
@@ -29,6 +38,7 @@ from tlaverify.solvers.minimal import bisect
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
 _MAX_BRIEF_FAILURES: Final = 5
+_OTHER_CHOICE: Final = "it needs another choice or witness"
 _SMALL: Final = Limits(length=2, numbers=range(-1, 3))
 """For a first look at a state that is cut anyway.  Without integers, it takes a fraction of the time."""
 
@@ -59,6 +69,7 @@ class FiniteAnswer:
     premises    the conjuncts in the unsat core.
     reason      why the result is UNKNOWN, or what has no value in a state outside the bounds.
     is_enabled  False if the column is Init, and no state satisfies it.
+    holds       is set if there is no counterexample, and only the user has chosen bounds.
     """
 
     result: FiniteResult
@@ -67,12 +78,7 @@ class FiniteAnswer:
     step: ConfirmedStep | None = None
     reason: str = ""
     is_enabled: bool = True
-
-    @property
-    def holds_as_asked(self) -> bool:
-        """Whether there is no counterexample, and only the user has chosen bounds."""
-        is_unsatisfiable = self.result in (FiniteResult.HOLDS, FiniteResult.BOUNDED)
-        return is_unsatisfiable and all(bound.startswith(GENERATED) for bound in self.bounds)
+    holds: Holds | None = None
 
 
 class ColumnTask(NamedTuple):
@@ -154,14 +160,17 @@ def _decide_cell(
 ) -> FiniteAnswer:
     reasons = []
     for limits in all_limits:
-        doubt = ""
+        doubt = unsupported = ""
         for precision in (Precision.EXACT, Precision.INTEGERS):
             encoding = encode(precision, limits, column.number == 0)
             answer = encoding.decide(column, name)
-            if answer is not None and answer.result is not FiniteResult.UNKNOWN:
-                return replace(answer, reason=doubt)
             if answer is None:
-                doubt = doubt or encoding.doubt
+                doubt, unsupported = doubt or encoding.doubt, describe_unsupported(encoding.grounder)
+            elif answer.result is not FiniteResult.UNKNOWN:
+                gap = encoding.find_gap(column, name, doubt) if doubt and answer.step is None else ""
+                return (
+                    FiniteAnswer(FiniteResult.UNKNOWN, reason=gap) if gap else replace(answer, reason=doubt)
+                )
             elif not encoding.overflow:
                 return answer
             else:
@@ -169,7 +178,9 @@ def _decide_cell(
                 if not encoding.grounder.choices:  # else free choices may be what is too large
                     break
         if not reasons:
-            reasons.append(f"the evaluator cannot confirm the solver's counterexample: {doubt}")
+            reasons.append(
+                unsupported or f"the evaluator cannot confirm the solver's counterexample: {doubt}"
+            )
             break
     return FiniteAnswer(FiniteResult.UNKNOWN, reason=reasons[0])
 
@@ -212,6 +223,27 @@ class _Encoding:
                 elif self._column is None or self._column[0] != column.number:
                     self._too_large[column.number] = self.overflow
         return FiniteAnswer(FiniteResult.UNKNOWN, reason=self.overflow)
+
+    def find_gap(self, column: ColumnTask, name: str, doubt: str) -> str:
+        """What this circuit lacks for a cell that it has decided; empty if only TLA+ leaves something open.
+
+        doubt  why the evaluator has rejected the counterexample of the exact circuit.
+        """
+        unsupported = describe_unsupported(self.grounder)
+        if not unsupported and doubt != _OTHER_CHOICE:
+            return ""  # the evaluator has found no value either
+        step, search, _ = self._take_step(column)
+        assert self._before is not None
+        circuit, goal = self.grounder.circuit, self._ground(self._task.invariant[name], step.state)
+        premises = [self._ground(formula, self._before.state) for formula in self._task.premises.values()]
+        parts = [self._before.guard, step.guard, *([] if self._is_initial else premises), negate(goal)]
+        violation = self.grounder.combine.all_of(parts)
+        is_undefined = circuit.and_((-violation.holds, -violation.fails))
+        is_small = search.limit_integers(0, 2)  # that large numbers index nothing is one of the stated bounds
+        query = [is_undefined] if unsupported else [is_undefined, is_small]
+        if CircuitSolver(circuit, self._system.budget).is_satisfiable(query) is False:
+            return ""
+        return unsupported or f"the encoder cannot compute a part of {show_briefly(column.formula)}"
 
     def _ground(self, formula: Term, state: SymbolicState) -> Ternary:
         self._grounding = formula
@@ -273,11 +305,11 @@ class _Encoding:
                 FiniteResult.UNKNOWN, reason=f"the invariant gives no type to {', '.join(self._untyped)}"
             )
         goal = self._ground(self._task.invariant[name], step.state)
-        bounds = (
-            [] if grounder.is_exact else ["every expression has a value, which is TLC's for CHOOSE and CASE"]
-        )
+        bounds = [] if grounder.is_exact else [f"every expression has a value, and {AS_IN_TLC}"]
         premises = [name]
-        if goal.holds not in (TRUE, self._premises.get(name)):
+        if goal.holds in (TRUE, self._premises.get(name)):
+            holds = conclude_holds(grounder, search.solver, goal.fails, self._premises.values())
+        else:
             given = self._premises | {
                 n: self._ground(f, step.state).holds for n, f in self._task.primed.items()
             }
@@ -294,12 +326,13 @@ class _Encoding:
                 return FiniteAnswer(FiniteResult.UNKNOWN, reason="the solver's budget ran out")
             if found is NoModel.SPURIOUS:
                 return None
+            holds = conclude_holds(grounder, search.solver, goal.fails, given.values())
             premises = self._read_premises(search.solver, goal.fails, given, name)
         if not grounder.is_exact and grounder.circuit.integer_inputs:
             bounds.append(f"numbers that index a set or a function are at most {max(grounder.integers)}")
         bounds += grounder.cuts
-        result = FiniteResult.BOUNDED if bounds else FiniteResult.HOLDS
-        return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled)
+        result = FiniteResult.HOLDS if holds and not holds.bounds else FiniteResult.BOUNDED
+        return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled, holds=holds)
 
     def _read_premises(
         self, solver: CircuitSolver, fails: Lit, given: Mapping[str, Lit], goal: str
@@ -342,5 +375,5 @@ def find_flaw(task: CellsTask, column: ColumnTask, name: str, step: ConfirmedSte
     assumed = [] if column.number == 0 else task.premises.values()
     for formula in (column.formula, builtin("~", goal), *assumed, *task.system.assumed):
         if (value := evaluate_claim(task.system.rename(formula), meaning)) is not True:
-            return value.reason if isinstance(value, Undefined) else "it needs another choice or witness"
+            return value.reason if isinstance(value, Undefined) else _OTHER_CHOICE
     return ""

@@ -9,7 +9,8 @@ from itertools import chain
 from textwrap import shorten
 from typing import Final
 
-from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.encodings.finite.ground import Limits, Precision
+from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.problem.counting import list_counted_sets
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.hypotheses import module_assumption
@@ -42,11 +43,15 @@ from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.context import ContextFact
+from tlaverify.solvers.circuits import CircuitSolver
 from tlaverify.solvers.schedule.options import Options
 
 _MAX_VALUATIONS: Final = 16
 """If the assumptions allow no more values than this, all of them are checked."""
 _MAX_CANDIDATES: Final = 1_000
+_ASSUMPTION_MEMORY: Final = 50
+_ASSUMPTION_BUDGET: Final = 0.001
+"""The circuit of an assumption with CHOOSE is tiny, or else not worth deciding for each candidate."""
 _SMALL_SIZE: Final = 3
 """Three is the least size at which a majority is neither one process nor all of them."""
 _MAX_PROCESSES: Final = 7
@@ -240,8 +245,7 @@ def _list_allowed(system: TransitionSystem, given: _Values) -> tuple[Instance, .
     found, todo = [], [given]
     for values in todo:  # grows during the iteration
         closed = [part for part in parts if _list_constants(part, system) <= values.keys()]
-        truths = [_evaluate_exactly(part, system, values) for part in closed]
-        if any(isinstance(value, Boolean) and not value for value in truths):
+        if any(_is_false(part, system, values) for part in closed):
             continue
         if all(constant in values for constant in system.constants):
             found.append(values)
@@ -251,6 +255,24 @@ def _list_allowed(system: TransitionSystem, given: _Values) -> tuple[Instance, .
             return ()
         todo += best
     return () if len(found) > _MAX_VALUATIONS else tuple(Instance(system, v, in_order=True) for v in found)
+
+
+def _is_false(formula: Term, system: TransitionSystem, values: _Values) -> bool:
+    """Whether the constant formula is false, however CHOOSE chooses."""
+    if isinstance(value := _evaluate_exactly(formula, system, values), Boolean):
+        return not value
+    fixed = FixedSystem((), system.definitions, values, memory=_ASSUMPTION_MEMORY)
+    if truth(formula, fixed.interpret({}, None, ())) is not False:
+        return False
+    grounder = fixed.make_grounder(Precision.EXACT, Limits())
+    try:
+        holds = grounder.formula(formula, {}, grounder.nowhere).holds
+    except TOO_LARGE:
+        return False
+    return (
+        not grounder.cuts
+        and CircuitSolver(grounder.circuit, _ASSUMPTION_BUDGET).is_satisfiable([holds]) is False
+    )
 
 
 def _find_unknowns(system: TransitionSystem) -> dict[Symbol, Term]:

@@ -18,7 +18,8 @@ from tlaverify.induction.finite.cells import (
     find_flaw,
 )
 from tlaverify.induction.finite.constants import FixedConstants
-from tlaverify.induction.finite.problem import FixedSystem
+from tlaverify.induction.finite.models import evaluate_claim
+from tlaverify.induction.finite.problem import FixedSystem, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
 from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
@@ -86,7 +87,7 @@ class CellDecider:
         is_brief  whether to leave out the cells that are hard.
         cuts_numbers, optional, primed, withheld  as in ``CellsTask``.
         """
-        systems = self._fix_systems({**invariant, **(primed or {})}) if keys else []
+        systems = self.fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
             systems = [
                 replace(s, memory=min(s.memory, _BRIEF_MEMORY), budget=s.budget * _BRIEF_BUDGET)
@@ -129,7 +130,7 @@ class CellDecider:
 
     def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
         """The decision if a step of an earlier run is still a counterexample to the cell."""
-        for system in self._fix_systems(invariant):
+        for system in self.fix_systems(invariant):
             task = CellsTask(system, invariant, ())
             if not find_flaw(task, self._make_column(key.column, [key]), key.conjunct, step):
                 decision = self._confirm(task, key, FiniteAnswer(FiniteResult.COUNTEREXAMPLE, step=step))
@@ -142,8 +143,10 @@ class CellDecider:
         system = self.system
         return system.init, *(a.closed for a in system.actions), builtin("UNCHANGED", system.subscript)
 
-    def _fix_systems(self, invariant: Mapping[str, Term]) -> list[FixedSystem]:
-        terms = [*self._formulas, *invariant.values(), *self.system.assumed, *self.generated.values()]
+    def fix_systems(self, invariant: Mapping[str, Term]) -> list[FixedSystem]:
+        """One for each instance of the constants."""
+        terms = [*self._formulas, self.system.next, *invariant.values()]
+        terms += (*self.system.assumed, *self.generated.values())
         systems = []
         for instance in self.constants.instances:
             system = FixedSystem.of(instance, terms, self.prover.options, self.system.definitions)
@@ -181,15 +184,12 @@ class CellDecider:
             ):
                 flaw = f"its counterexample needs the replacements in {self.constants.model}"
         meaning = system.interpret(step.before, step.after, step.witnesses)
-        if not self.only_model and any(
-            truth(formula, meaning) is not True for formula in self.system.assumed
-        ):
-            flaw = flaw or "it fails, but these constants may not satisfy the assumptions"
-        return (
-            CellDecision(FiniteAnswer(FiniteResult.UNKNOWN, reason=flaw))
-            if flaw
-            else CellDecision(answer, meaning)
-        )
+        # As for TLC, the user answers for an assumption about the model's constants that has no value.
+        is_users_choice = self.only_model and self.constants.model and len(self.constants.instances) == 1
+        flaw = flaw or replay_on_text(self.system, key, meaning, system.rename, bool(is_users_choice))
+        if flaw:
+            return CellDecision(FiniteAnswer(FiniteResult.UNKNOWN, reason=flaw))
+        return CellDecision(answer, meaning)
 
     def _undo_replacements(self, system: FixedSystem) -> FixedSystem:
         replaced = self.constants.replaced
@@ -203,6 +203,31 @@ class CellDecider:
         return replace(system, constants=constants, definitions={**kept, **written}, aliases={})
 
 
+def replay_on_text(
+    system: TransitionSystem,
+    key: CellKey,
+    meaning: Interpretation,
+    rename: Callable[[Term], Term] = lambda term: term,
+    trusts_constants: bool = False,
+) -> str:
+    """Why a cell's counterexample is none for all of Init or Next, and all assumptions; empty if it is one.
+
+    The searches see only a column, which is our reading of a part of Next.
+
+    trusts_constants  whether an assumption only must not be false.
+    """
+    for formula in system.assumed:
+        value = truth(rename(formula), meaning)
+        if value is False or (value is not True and not trusts_constants):
+            return "it fails, but these constants may not satisfy the assumptions"
+    # With the stuttering step first, the evaluator need not try every action for it.
+    step = builtin("\\/", builtin("UNCHANGED", system.subscript), system.next)
+    whole = system.init if key.column == INIT else step
+    if evaluate_claim(rename(whole), meaning) is not True:
+        return f"it fails, but the evaluator cannot confirm that {show_briefly(whole)} allows this"
+    return ""
+
+
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:
     worst = max(decisions, key=lambda decision: [*FiniteResult].index(decision.answer.result))
     answers = [decision.answer for decision in decisions]
@@ -211,5 +236,6 @@ def _combine(decisions: Sequence[CellDecision]) -> CellDecision:
         bounds=deduplicate(bound for answer in answers for bound in answer.bounds),
         premises=deduplicate(name for answer in answers for name in answer.premises),
         is_enabled=any(answer.is_enabled for answer in answers),
+        holds=worst.answer.holds if all(answer.holds for answer in answers) else None,
     )
     return replace(worst, answer=answer)

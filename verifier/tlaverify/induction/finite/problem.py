@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from textwrap import shorten
 from typing import Final
@@ -22,12 +22,15 @@ from tlaverify.models.evaluate.work import OutOfFuel
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import Effect, override_of
+from tlaverify.models.states.overrides.warnings import may_differ_from_definition
 from tlaverify.solvers.schedule.options import Options
 
 State = Mapping[Symbol, Value]
 
 TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError, OutOfFuel, MemoryError)
 """The exceptions for a formula that does not fit into a circuit."""
+
+AS_IN_TLC: Final = "CHOOSE, CASE and folds choose as TLC does"
 
 _NODES_PER_MIB: Final = 500
 _FORMULAS_PER_MIB: Final = 1_000
@@ -139,19 +142,38 @@ class FixedSystem:
 
 
 def list_tlc_operators(
-    terms: Iterable[Term], instance: Instance, definitions: Mapping[Symbol, Definition]
+    terms: Sequence[Term], instance: Instance, definitions: Mapping[Symbol, Definition], is_exact: bool
 ) -> list[str]:
-    """The operators, such as RandomElement, whose definitions do not say what TLC computes."""
-    used = (symbol for symbol in symbols_under(terms, definitions) if symbol not in instance.replaced)
-    rows = ((symbol.name, override_of(symbol)) for symbol in used)
-    return [
-        n for n, row in rows if row and (row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT))
-    ]
+    """The operators, such as RandomElement, for which a circuit may not compute what TLC does.
+
+    is_exact  whether the circuit allows every order for a fold, and so that of TLC too.
+    """
+    rows = {s: override_of(s) for s in symbols_under(terms, definitions) if s not in instance.replaced}
+    # TLC does not look into the definitions of the operators that it implements.
+    visible = {symbol: own for symbol, own in definitions.items() if rows.get(symbol) is None}
+    bodies = [visible[symbol].body for symbol in symbols_under(terms, visible) if symbol in visible]
+    found = []
+    for call in (part for whole in (*terms, *bodies) for part in subterms(whole) if isinstance(part, Apply)):
+        if (row := rows.get(call.op)) is None:
+            continue
+        has_effect = row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT)
+        if has_effect or may_differ_from_definition(call, ignores_order=is_exact):
+            found.append(call.op.name)
+    return found
+
+
+def show_briefly(term: Term) -> str:
+    return shorten(show(term, ONE_LINE), 120)
+
+
+def describe_unsupported(grounder: Grounder) -> str:
+    """Name the first term that the encoder has given up; empty if there is none."""
+    return next((f"the encoder cannot compute {show_briefly(term)}" for term in grounder.unsupported), "")
 
 
 def describe_overflow(error: BaseException, whole: Term, grounder: Grounder) -> str:
     """Name the term that is too large.  ``whole`` was being grounded."""
     if isinstance(error, TooLarge) and error.term is not None and not grounder.is_spent:
-        return f"{shorten(show(error.term, ONE_LINE), 120)} has too many possible values"
+        return f"{show_briefly(error.term)} has too many possible values"
     why = "is nested too deeply" if isinstance(error, RecursionError) else "does not fit into --memory"
-    return f"the circuit for {shorten(show(whole, ONE_LINE), 120)} {why}"
+    return f"the circuit for {show_briefly(whole)} {why}"

@@ -26,7 +26,13 @@ from tlaverify.encodings.finite.symbolic import (
     split,
 )
 from tlaverify.induction.finite.models import ModelSearch, NoModel, decode_state, evaluate_claim
-from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem, State, describe_overflow
+from tlaverify.induction.finite.problem import (
+    TOO_LARGE,
+    FixedSystem,
+    State,
+    describe_overflow,
+    describe_unsupported,
+)
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.models.evaluate.values import Value
 
@@ -51,10 +57,14 @@ class UnrollTask:
 
 @dataclass(frozen=True, slots=True)
 class DepthChecked:
-    """The checks without a violation so far have none within so many steps, and within the ``bounds``."""
+    """The checks without a violation so far have none within so many steps, and within the ``bounds``.
+
+    longest  the number of steps after which all behaviours have ended; None if some may go on.
+    """
 
     depth: int
     bounds: tuple[str, ...]
+    longest: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +113,7 @@ class _Unrolling:
 
     def run(self) -> Iterator[UnrollEvent]:
         task, solver = self._task, self._search.solver
-        open_ = {**task.invariants, **task.steps}
+        open_, longest = {**task.invariants, **task.steps}, None
         for depth in range(task.depth + 1):
             self._add_step(task.next if depth else task.init)
             if (
@@ -112,13 +122,15 @@ class _Unrolling:
                 is NoModel.UNSATISFIABLE
             ):
                 raise _Stop(NO_INITIAL_STATE)
+            if depth and longest is None and solver.is_satisfiable() is False:
+                longest = depth - 1
             for name in [name for name in open_ if depth or name not in task.steps]:
                 if violation := self._check(name, open_[name]):
                     del open_[name]
                     yield violation
             if not open_:
                 return
-            yield DepthChecked(depth, tuple(self.grounder.cuts))
+            yield DepthChecked(depth, tuple(self.grounder.cuts), longest)
             for constraint in (*task.constraints, *(task.action_constraints if depth else ())):
                 solver.require(self._ground(constraint, constraint in task.action_constraints).holds)
 
@@ -147,7 +159,8 @@ class _Unrolling:
                 raise _Stop("the solver's budget ran out")
             model = solver.read_assignment()
             raise _Stop(
-                "an expression may have no value", tuple(decode_state(s, model) for s in self._states)
+                describe_unsupported(self.grounder) or "an expression may have no value",
+                tuple(decode_state(s, model) for s in self._states),
             )
 
     def _check(self, name: str, formula: Term) -> ShortestViolation | None:

@@ -5,9 +5,9 @@ This is decided once, as terms of the user's own modules.  Added assumptions can
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from tlaverify.check.session.find_model import find_model, find_record
@@ -18,7 +18,7 @@ from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import Kind, Level, Term, ref
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, ref
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.naming import NamesAt
@@ -31,7 +31,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.models.modelcheck.model import TlcModel, check_of, default_system, own_spec, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.modelcheck.warnings import is_about_initial_states, question_warnings, stub_problem
-from tlaverify.models.states.tlc.find import configurations_of
+from tlaverify.models.states.tlc.find import configurations_of, own_configurations
 from tlaverify.models.states.tlc.record import NO_OVERRIDES, ModelRecord
 from tlaverify.models.systems.initialisers import read_initialiser
 from tlaverify.models.systems.read import implication, in_module, read_claim, read_system
@@ -66,9 +66,20 @@ class Question:
     property_flag: str = "--property"
     hint_flag: str = "--hint"
 
+    def list_configurations(self) -> list[Path]:
+        """Those that the question may be about, if it names none.  The first is the most likely."""
+        if self.overrides.names_steps and (self.properties or self.lemmas):
+            return own_configurations(self.file)
+        return list(configurations_of(self.file))
+
+    def choose_configuration(self) -> Path | None:
+        """The configuration to read; the module's own file if only flags describe the model."""
+        flags_alone = None if self.overrides == NO_OVERRIDES else self.file
+        return self.configuration or next(iter(self.list_configurations()), flags_alone)
+
     def list_roots(self, given: Sequence[Path]) -> tuple[Path, ...]:
         """The include folders of the model, and then the given ones.  Raises DiagnosticError."""
-        return (*find_record(self.file, self.configuration, self.overrides).include, *given)
+        return (*find_record(self.file, self.choose_configuration(), self.overrides).include, *given)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,9 +91,11 @@ class Subject:
     skipped   the other checks of the configuration, and the other open theorems, each with the reason.
     warnings  the warnings about the text of all these modules.
     theorem   the id of the open theorem that gives the check, if nothing else names a property.
-    step_start  the model's INIT, if it restates the invariant and ``system`` has the module's Init instead.
+    step_start  the model's INIT, if ``system`` has the module's own Init instead of it or besides it.
+    bounds    the n of each variable that this INIT draws with ``Gen(n)``, if it restates the invariant.
     initialiser  the text of the formula that ``--cinit`` assumes, if any.
     generated  each ``Gen(n)`` that limits a choice in ``system``.
+    is_named  whether ``--spec`` or a theorem names the specification.
     """
 
     program: Program
@@ -93,8 +106,10 @@ class Subject:
     warnings: tuple[Diagnostic, ...] = ()
     theorem: str = ""
     step_start: Term | None = None
+    bounds: Mapping[Symbol, Term] = field(default_factory=dict)
     initialiser: tuple[str, ...] = ()
     generated: tuple[str, ...] = ()
+    is_named: bool = False
 
     @property
     def has_steps_of_model(self) -> bool:
@@ -142,7 +157,7 @@ def open_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         return replace(open_subject(plain, workspace, roots), initialiser=(text,))
     try:
         model = _inherit_model(question, own, workspace, roots) or find_model(
-            workspace, question.file, roots, question.configuration, question.overrides
+            workspace, question.file, roots, question.choose_configuration(), question.overrides
         )
         if model is not None:
             model.checks(model.examples(model.system()))
@@ -175,7 +190,8 @@ def _inherit_model(
         is_alike = (module.constants, module.variables) == (own.main.constants, own.main.variables)
         if module.library or not is_alike or not any(configurations_of(Path(module.path))):
             continue
-        if model := find_model(workspace, Path(module.path), roots, None, question.overrides):
+        named = replace(question, file=Path(module.path)).list_configurations()
+        if named and (model := find_model(workspace, Path(module.path), roots, named[0], question.overrides)):
             if model.module.name not in own.main.all_extends:
                 folders = [Path(model.module.path).parent, *roots]
                 own = extend_module(workspace, question.file, folders, (), [model.module.name])
@@ -240,13 +256,23 @@ def _build_subject(question: Question, own: Program, model: TlcModel | None) -> 
         *_warn_of_other_kind(checks, configured, model),
     )
     theorem = theorems[0][0] if theorems else ""
-    return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
+    is_named = bool(question.specification) or any(claimed is not None for _, claimed in named)
+    return Subject(
+        program,
+        system,
+        model,
+        checks,
+        skipped=tuple(skipped),
+        warnings=warnings,
+        theorem=theorem,
+        is_named=is_named,
+    )
 
 
 def _only_names_steps(question: Question) -> bool:
     """Whether nothing but ``--init`` and ``--next`` describes a model."""
     rest = replace(question.overrides, init="", next="")
-    return rest == NO_OVERRIDES and not any(configurations_of(question.file))
+    return rest == NO_OVERRIDES and not question.list_configurations()
 
 
 def _restore_temporal_check(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:

@@ -13,7 +13,6 @@ from tlaverify.induction.premises.shapes import find_domain, list_assigned, list
 from tlaverify.induction.premises.types_from_states import read_typing
 from tlaverify.induction.problem.types import INDICES, widen
 from tlaverify.induction.question.subject import Subject, list_state_predicates
-from tlaverify.induction.table.start import list_generated
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import map_children, subterms
@@ -99,7 +98,7 @@ class _TypeSources:
             yield _state_type(variable, read_shape(system, ref(variable), formula))
         annotated = self._read_annotation(variable)
         # No circuit is exact for infinite subsets, unless the user has bounded them.
-        if annotated and _has_infinite_subsets(annotated) and variable not in list_generated(self._subject):
+        if annotated and _has_infinite_subsets(annotated) and variable not in self._subject.bounds:
             yield self.infer(variable)
         yield _state_type(variable, annotated)
         yield from self._narrow_numbers(variable)

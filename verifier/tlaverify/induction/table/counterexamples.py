@@ -27,6 +27,7 @@ from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.refute import QUICK, Refutation
 from tlaverify.explain.render.text import action_text
 from tlaverify.induction.engine.checker import Checker
+from tlaverify.induction.finite.decider import replay_on_text
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
@@ -80,6 +81,13 @@ def _coincide(values: Mapping[Symbol, Value], one: Symbol, other: Symbol) -> boo
     return values[one] in whole if isinstance(whole := values[other], frozenset) else values[one] == whole
 
 
+def _with_parameters(meaning: Interpretation, system: TransitionSystem) -> Interpretation:
+    """For all of Next.  The parameters of an action are constants here, and witnesses for its ``\\E``."""
+    own = (v for s, v in meaning.constants.items() if s not in system.constants and isinstance(v, Value))
+    definitions = {**system.definitions, **meaning.definitions}
+    return replace(meaning, definitions=definitions, witnesses=(*own, *meaning.witnesses))
+
+
 class CounterexampleSearch:
     """Searches for counterexamples in the cells of one table.
 
@@ -113,6 +121,8 @@ class CounterexampleSearch:
             meaning = interpretation_of(found, whole)
             others = () if key.column == 0 else (name for name in self._formulas if name not in premises)
             false = next((name for name in others if truth(self._formulas[name], meaning) is not True), None)
+            if false is None and replay_on_text(self._system, key, _with_parameters(meaning, self._system)):
+                break
             if false is None:
                 if key.column and (apart := [*self._list_separations(found)]):
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found

@@ -6,15 +6,21 @@ The earlier module is not elaborated, because the specification may have changed
 from __future__ import annotations
 
 import re
+import shlex
+from collections.abc import Sequence
+from pathlib import Path
 from typing import Final
 
+from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.proofs.recipe import THEOREMS as GENERATED_THEOREMS
-from tlaverify.check.proofs.recipe import listed_after
+from tlaverify.check.proofs.recipe import listed_after, recipe_of
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.graph.outline import THEOREMS
 from tlaverify.induction.table.table import InvarianceClaim
 
 _DEFINITION: Final = re.compile(r"^(\w+) ==(.*(?:\n .*)*)", re.MULTILINE)
 _THEOREM: Final = re.compile(r"^THEOREM (\w+) ==(.*(?:\n (?! *(?:BY|OBVIOUS|OMITTED)\b).*)*)", re.MULTILINE)
+_ASSUMPTION: Final = re.compile(r"^ASSUME \w+ ==(.*(?:\n .*)*)", re.MULTILINE)
 _INVARIANT: Final = re.compile(rf"{THEOREMS[0]}\d*")
 
 
@@ -34,6 +40,41 @@ def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
     # A name that stands for itself is a definition of the specification. A lemma may have moved there.
     lost = (text for name, text in conjuncts.items() if text not in kept.values() and kept.get(name) != name)
     return next(lost, "")
+
+
+def require_same_assumptions(path: Path, earlier: str, new: str) -> None:
+    """Raise UsageProblem if the new text of a finished proof assumes something that the earlier did not."""
+    if added := [
+        text for key, text in _read_assumptions(new).items() if key not in _read_assumptions(earlier)
+    ]:
+        message = f"{path} is not replaced: its proof does not assume {added[0]}, and the new one does"
+        raise UsageProblem(
+            message, "to accept that, state it as an ASSUME of the specification, or name another file"
+        )
+
+
+def find_lost_assumption(earlier: str, new: str, record: Sequence[QuestionPart]) -> str:
+    """A flag with an assumption that only the earlier proof has; empty if the module states it by now."""
+    assumed = {_squeeze(part.name) for part in record if part.kind == "assumption"}
+    if _read_assumptions(earlier).keys() <= assumed:
+        return ""
+    before, now = recipe_of(earlier), recipe_of(new)
+    for flag in ("--assume", "--cinit"):
+        for text in before.values(flag):
+            if text not in now.values(flag):
+                return shlex.join([flag, text])
+    return ""
+
+
+def _read_assumptions(text: str) -> dict[str, str]:
+    """The formulas of a generated module's own ASSUMEs, by a key that ignores their layout."""
+    found = _ASSUMPTION.findall(text.partition("\n====")[0])
+    return {_squeeze(formula): " ".join(formula.split()) for formula in found}
+
+
+def _squeeze(formula: str) -> str:
+    """A long formula is printed with bullets instead of parentheses."""
+    return re.sub(r"[\s()]|/\\|\\/", "", formula)
 
 
 def keeps_properties(earlier: str, new: str) -> bool:

@@ -16,7 +16,6 @@ from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.columns import with_finer_actions
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
-from tlaverify.induction.table.start import list_generated
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
@@ -126,7 +125,7 @@ class FixedCells:
     def suffices(self, key: CellKey) -> bool:
         """Whether the cell's answer is as strong as the question."""
         is_asked = self.decider.is_decisive and self.decider.constants.is_given
-        return is_asked and key in self.answers and self.answers[key].holds_as_asked
+        return is_asked and key in self.answers and self.answers[key].holds is not None
 
     def _record(self, key: CellKey, decision: CellDecision) -> None:
         if decision.meaning is not None:
@@ -145,12 +144,12 @@ def make_decider(context: QuestionContext, invariant: Term, only_model: bool) ->
             [system.init, system.next, invariant],
             {**system.definitions, **instance.replaced},
         )
-        if names := list_tlc_operators(terms, instance, {**instance.system.definitions, **definitions}):
+        if names := list_tlc_operators(
+            terms, instance, {**instance.system.definitions, **definitions}, is_exact=True
+        ):
             message = f"--fixed-constants cannot evaluate {names[0]} as TLC does"
             raise error_at("free-choice", message, system.place, hints=("leave out this flag",))
-    decider = CellDecider(
-        system, constants, context.prover, only_model, list_generated(subject) if only_model else {}
-    )
+    decider = CellDecider(system, constants, context.prover, only_model, subject.bounds if only_model else {})
     definitions = {
         symbol: own for symbol, own in system.definitions.items() if symbol.name not in decider.kept
     }

@@ -1,4 +1,4 @@
-"""Check a candidate in the TLC model.  The cells are about the module as written, and know no errors."""
+"""Check a candidate in states.  The cells are about the module as written, and know no errors."""
 
 from __future__ import annotations
 
@@ -7,16 +7,29 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.check.session.find_model import resources_of
+from tlaverify.induction.finite.decider import CellDecider
+from tlaverify.induction.finite.last_check import list_last_checks
+from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import PacedExploration, has_assertions
+from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.reachable import ranges_over_numbers
 from tlaverify.induction.table.table import ModelOutcome
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, conjunction
+from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.exploration import MAX_STATES, ExplorationListener
-from tlaverify.models.modelcheck.results import Check, CheckKind, Status
+from tlaverify.models.modelcheck.results import (
+    ASSERTIONS,
+    Check,
+    CheckKind,
+    Coverage,
+    Finding,
+    Status,
+    Violation,
+)
 
 _BRIEF_SECONDS: Final = 0.5
 """The nominal seconds for finding errors in a model whose checks are all proved.
@@ -76,6 +89,44 @@ def check_in_model(
         return replace(outcome, failure=failures[0])
     covered = all(answer.decision.covered for answer in answers)
     return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
+
+
+def check_assertions(decider: CellDecider, max_states: int) -> ModelOutcome:
+    """Look for a failed Assert with the fixed constants of the question, or else with small ones."""
+    if not calls_assert(decider.system):
+        return ModelOutcome()
+    instances = decider.constants.instances if decider.is_decisive and not decider.constants.unknowns else ()
+    finding = sample_assertions(decider.system, max_states, instances)
+    if finding.status is Status.VIOLATED:
+        return ModelOutcome((ModelAnswer(ASSERTIONS, finding),))
+    return ModelOutcome(warnings=(note_sample(finding),))
+
+
+def check_last(
+    decider: CellDecider, given: Sequence[tuple[str, Term]], candidate: CandidateInvariant
+) -> tuple[ModelOutcome, str]:
+    """Test an answer whose cells only hold, so that no certificate covers it.  Raises KeyboardInterrupt.
+
+    Returns the invariants that are false, and an objection if some other step breaks the candidate.
+    """
+    invariants, coverage, tested = dict(given), Coverage(decider.constants.model), 0
+    types = [conjunct.formula for conjunct in candidate.conjuncts if conjunct.name == candidate.added]
+    typed = conjunction([*types, candidate.formula])
+    for instance, fixed in zip(decider.constants.instances, decider.fix_systems({"": typed}), strict=True):
+        for test in list_last_checks(decider.system, instance, fixed, decider.prover.pool):
+            violated = []
+            for name, trace in test.find_violations(invariants).items():
+                finding = Finding(Status.VIOLATED, coverage, Violation(trace, shortest=False))
+                violated.append(ModelAnswer(Check(CheckKind.INVARIANT, name, invariants[name]), finding))
+            if violated:
+                return ModelOutcome(tuple(violated)), ""
+            if step := test.find_breaking_step(typed, candidate.formula):
+                before, after = (", ".join(f"{v.name} = {to_text(x)}" for v, x in s.items()) for s in step)
+                found = f"the step from {before} to {after} breaks the invariant"
+                return ModelOutcome(), f"the cells hold, but for the model checker {found}"
+            tested += test.tested
+    message = "the model checker could not test this answer in any state, so it rests on the circuits alone"
+    return ModelOutcome(warnings=() if tested else (Diagnostic("weak-check", message, severity="note"),)), ""
 
 
 def _describe_failure(answer: ModelAnswer) -> str:

@@ -49,7 +49,7 @@ def read_candidate(
     question = replace(question, hints=hints, property_flag="--invariant", hint_flag="--lemma")
     subject = open_subject(question, workspace, options.roots)
     invariants = _list_invariants(question, subject)
-    subject = with_own_init(subject, [formula for _, formula in invariants], bool(question.specification))
+    subject = with_own_init(subject, [formula for _, formula in invariants])
     if options.fixed_constants:
         subject = _with_free_choices(subject)
     refuse_free_choices(

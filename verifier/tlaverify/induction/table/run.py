@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final, TypeVar
 
+from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
@@ -26,14 +27,14 @@ from tlaverify.induction.problem.additions import list_missing_modules
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.pacing import has_assertions
+from tlaverify.induction.question.record import record_question
 from tlaverify.induction.question.subject import Question
 from tlaverify.induction.table.added_types import find_missing_types
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells, make_decider
-from tlaverify.induction.table.in_model import check_in_model
+from tlaverify.induction.table.in_model import check_assertions, check_in_model, check_last
 from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
 from tlaverify.induction.table.open_parts import describe_open_parts
 from tlaverify.induction.table.options import InductiveOptions
@@ -58,7 +59,6 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
-from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
@@ -226,7 +226,10 @@ class _Run:
         unproved, work = self._graph.list_open_cells(), 0.0
         if not unproved or not all(map(self._fixed.suffices, self._view.keys)):
             self._objection, work = self._check_proof()
-        self._is_answered = not self._objection
+        if unproved and not self._objection:
+            self._options.status("testing the answer")
+            self._in_model, self._objection = check_last(self._fixed.decider, self._given, self._candidate)
+        self._is_answered = not self._objection and not self._in_model.violated
         if self._options.wants_proof:  # the file has them all, and fails if one does
             self.cells.theorems.audit(
                 u.name for u in self._builder.outline.own if u.keyword and u.name.isidentifier()
@@ -281,15 +284,13 @@ class _Run:
 
     def check_model(self) -> None:
         """The TLC model may replace definitions, or have errors that no cell shows."""
-        if self._options.fixed_constants and has_assertions(self._context.subject):
-            message = "--fixed-constants does not check the calls of Assert"
-            self._warnings += (
-                Diagnostic("weak-check", message, severity="note", hints=("verify check does",)),
-            )
-        if self._violated or self._options.fixed_constants:
+        if self._violated or self._in_model.violated:
             return
         states = self._options.max_states
-        if self._is_answered:
+        self._warnings += self._in_model.warnings
+        if self._options.fixed_constants or self._context.subject.model is None:
+            self._in_model = check_assertions(self._fixed.decider, states or _SEARCHED_STATES)
+        elif self._is_answered:
             self._in_model = check_in_model(self._context, self._given, self._list_assumed(), states)
         else:
             self._in_model = check_in_model(self._context, self._given, None, states or _SEARCHED_STATES)
@@ -331,7 +332,7 @@ class _Run:
                 scope.specification, scope.print_operand(self._candidate.formula), definitions
             ),
             assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
-            assumed_digests=tuple(statement_digest(f, self._system.definitions.get) for _, f in assumptions),
+            record=self._record_question([formula for _, formula in assumptions]),
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             properties=tuple(list_properties(self._context, self._given)),
             added_types=self._candidate.added,
@@ -353,6 +354,15 @@ class _Run:
             step_only=starts_from_candidate(self._system, [self._candidate.formula]),
             left_out=tuple(list_left_out(question, subject)),
         )
+
+    def _record_question(self, assumed: Sequence[Term]) -> tuple[QuestionPart, ...]:
+        added = self._problem.additions.assumed
+        origins = {
+            f.hypothesis.statement: added.get(f.hypothesis.name, "ASSUME") for f in self._system.assumptions
+        }
+        constants = self._fixed.decider.constants if self._options.fixed_constants else None
+        assumptions = {formula: origins[formula] for formula in assumed}
+        return record_question(self._context.subject, self._system, self._given, assumptions, constants)
 
     def _on_refuted(self, key: CellKey) -> None:
         if key.conjunct != self._candidate.added:

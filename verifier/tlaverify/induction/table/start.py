@@ -1,6 +1,7 @@
-"""Recognise a configuration for Apalache's inductive step, whose INIT is the candidate invariant itself.
+"""Choose the initial states of a table.  They include the module's own, unless --spec names others.
 
-Such a run says nothing about the real initial states, so the table takes the module's ``Init`` instead.
+Apalache's users check an inductive step with an INIT that restates the invariant.  Such a run says nothing
+about the real initial states, and no test of the text recognises every such INIT.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from tlaverify.induction.premises.shapes import list_assigned
+from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -31,26 +32,61 @@ def starts_from_candidate(system: TransitionSystem, invariants: Sequence[Term]) 
     return bool(initial and candidate) and (candidate <= initial or initial <= candidate)
 
 
-def with_own_init(subject: Subject, invariants: Sequence[Term], is_named: bool) -> Subject:
-    """Add the module's own initial states if the configured ones are described by parts of the invariants."""
+def with_own_init(subject: Subject, invariants: Sequence[Term]) -> Subject:
+    """Add the module's own initial states to those of another initial predicate."""
     system = subject.system
-    if (own := _find_own_init(system)) is None:
+    own = _find_own_init(system)
+    if own is None or unfold_head(own, system.own) == unfold_head(system.init, system.own):
         return subject
     initial, candidate = (_list_parts(formula, system) for formula in (system.init, conjunction(invariants)))
-    if initial.isdisjoint(candidate) or _list_parts(own, system) <= initial:
-        return subject
-    if is_named and not candidate <= initial:  # a second specification may well begin with TypeOK
-        return subject
+    restates = bool(candidate) and candidate <= initial
+    if not restates and (subject.is_named or _is_other_system(subject, own)):
+        message = f"the table starts from {show(system.init)}, so {show(own)} is not checked"
+        return _with_note(subject, message)
     # The configured states need no check only if they satisfy the invariants by their very text.
     is_replaced = subject.model and subject.model.possibly_replaced_in([system.init, *invariants])
-    init = own if candidate <= initial and not is_replaced else builtin("\\/", own, system.init)
+    hints = []
+    if restates and not is_replaced:
+        init = own
+        message = f"{show(system.init)} restates the invariant, so the table starts from {show(own)}"
+    else:
+        init = builtin("\\/", own, system.init)
+        hints.append("to leave it out, name a whole specification with --spec")
+        message = f"the table starts from the module's own {show(own)}, besides {show(system.init)}"
     formula = replace(system, init=init).formula
     wider = replace(system, name=show(formula), init=init, fairness=(), specification=formula)
-    message = (
-        f"{show(system.init)} restates conjuncts of the invariant, so the table starts from {show(init)}"
-    )
-    note = Diagnostic("other-question", message, severity="note")
-    return replace(subject, system=wider, step_start=system.init, warnings=(*subject.warnings, note))
+    bounds = _list_generated(system) if restates or _restates_one(system, invariants) else {}
+    return _with_note(replace(subject, system=wider, step_start=system.init, bounds=bounds), message, *hints)
+
+
+def _with_note(subject: Subject, message: str, *hints: str) -> Subject:
+    note = Diagnostic("other-question", message, severity="note", hints=hints)
+    return replace(subject, warnings=(*subject.warnings, note))
+
+
+def _is_other_system(subject: Subject, own: Term) -> bool:
+    """Whether Init belongs to other steps than the configuration's SPECIFICATION, or to fewer variables."""
+    system, model = subject.system, subject.model
+    if set(variables_in(own, system.definitions)) < set(variables_in(system.init, system.definitions)):
+        homes = {variable.scope for variable in variables_in(system.init, system.definitions)}
+        if len(homes) > 1:  # a module that extends the specification has added variables
+            return True
+    spec = own_spec(system.module)
+    is_specified = model is not None and bool(model.configuration.named("specification"))
+    return is_specified and spec is not None and spec.next != system.next
+
+
+def _restates_one(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
+    """Whether the initial predicate has all of an invariant that says more than types.
+
+    The others are then the properties that it implies.  Any second initial predicate may begin with TypeOK.
+    """
+    initial = _list_parts(system.init, system)
+    for invariant in invariants:
+        parts = _list_parts(invariant, system)
+        if parts <= initial and not all(list_typed(system, part) for part in parts):
+            return True
+    return False
 
 
 def _find_own_init(system: TransitionSystem) -> Term | None:
@@ -72,10 +108,10 @@ def _list_parts(formula: Term, system: TransitionSystem) -> set[Term]:
     return found
 
 
-def list_generated(subject: Subject) -> dict[Symbol, Term]:
-    """The n of each variable that the start of Apalache's step draws with ``Gen(n)``."""
-    system, found = subject.system, {}
-    for variable, value in list_assigned(system, subject.step_start or builtin("TRUE")).items():
+def _list_generated(system: TransitionSystem) -> dict[Symbol, Term]:
+    """The n of each variable that the initial predicate draws with ``Gen(n)``."""
+    found = {}
+    for variable, value in list_assigned(system, system.init).items():
         head = unfold_head(value, system.own)
         while isinstance(head, Bind) and head.binder is Binder.FUNCTION:
             head = unfold_head(head.body, system.own)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Final, TypeAlias
 
+from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.graph.cells import deduplicate
@@ -104,7 +105,8 @@ class ConjunctRow:
 class ModelOutcome:
     """The result of exploring the TLC model. At most one of the first three fields is not empty.
 
-    violated  the invariants and lemmas that are false in the model, and its faults.
+    violated  the invariants and lemmas that are false in the model, and its faults.  Without a model,
+              they are those of the fixed constants or of small instances.
     failure   why the model cannot be checked.
     extent    the states in which the candidate is true, such as ``all 12 states``, if no proof covers them.
     replaced  the definitions under the specification and the candidate that the model replaces.
@@ -151,7 +153,7 @@ class InductionTable:
     title        the candidate by the names of its parts: ``Inv /\\ Lemma1``.
     invariants   the names of the definitions in the candidate.
     assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
-    assumed_digests  the digest of the meaning of each of these formulas.
+    record       all that decides what the answer means, for comparing it with another run.
     untyped      the variables that have no type.
     added_types  the name of the row with the types that the candidate lacks; empty if there is none.
     properties   the parts of the candidate that are no lemmas; empty if it has no lemmas.
@@ -180,7 +182,7 @@ class InductionTable:
     rows: tuple[ConjunctRow, ...]
     claim: InvarianceClaim
     assumptions: tuple[tuple[str, str], ...] = ()
-    assumed_digests: tuple[str, ...] = ()
+    record: tuple[QuestionPart, ...] = ()
     untyped: tuple[str, ...] = ()
     added_types: str = ""
     properties: tuple[str, ...] = ()

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import bind as bind_term
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.choose import choose
 from tlaverify.models.evaluate.frames import Env, Frame
@@ -83,7 +85,7 @@ def membership_guards(term: Bind) -> dict[Symbol, Term]:
     r"""Find domains for unbounded variables.
 
     ``\A x : x \in S => P`` is equivalent to ``\A x \in S : P``, and similarly for \E.  A set that mentions
-    one of the bound variables cannot be a domain.
+    one of the bound variables cannot be a domain.  ``<<x, y>> \in S`` gives x the set ``{p[1] : p \in S}``.
     """
     if all(b.domain is not None for b in term.bounds):
         return {}
@@ -95,11 +97,22 @@ def membership_guards(term: Bind) -> dict[Symbol, Term]:
         body = body.args[0]
     found: dict[Symbol, Term] = {}
     for part in conjuncts(body):
-        if is_builtin(part, "\\in"):
-            left, right = part.args
-            if isinstance(left, Apply) and left.op in own and not left.args and not (right.free & own):
-                found.setdefault(left.op, right)
+        if is_builtin(part, "\\in") and not part.args[1].free & own:
+            for symbol, domain in _match_pattern(*part.args):
+                if symbol in own:
+                    found.setdefault(symbol, domain)
     return found
+
+
+def _match_pattern(pattern: Term, members: Term) -> Iterator[tuple[Symbol, Term]]:
+    """For each name in the pattern, a set that contains it if the pattern is in ``members``."""
+    if is_builtin(pattern, "<<>>"):
+        element = fresh("p")
+        for position, part in enumerate(pattern.args, 1):
+            component = builtin("APPLY", ref(element), Num(position))
+            yield from _match_pattern(part, bind_term(Binder.MAP, [Bound(element, members)], component))
+    elif isinstance(pattern, Apply) and not pattern.args:
+        yield pattern.op, members
 
 
 def _domain(machine: Machine, bound: Bound, env: Env, frame: Frame) -> Result:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
@@ -71,6 +71,8 @@ def explore(
     keep: Callable[[State], bool] | None = None,
     until: Callable[[State], bool] | None = None,
     allow: Callable[[State, State], bool] | None = None,
+    *,
+    starts: Iterable[State] | None = None,
 ) -> Reached:
     """The reachable states, at most ``limit``.
 
@@ -78,6 +80,7 @@ def explore(
            them.
     allow  steps for which it is False are not taken, as by TLC's ACTION_CONSTRAINT.
     until  the search ends with the first state for which it is True; this state is then the last one.
+    starts  the states to begin with, instead of all initial states.
 
     The search also stops after about ``STEPS * limit`` iterations, and at a huge state.  Raises NotExplored.
     """
@@ -108,7 +111,7 @@ def explore(
         return until is not None and until(after)
 
     try:
-        complete = not any(found(s, -1, -1) for s in instance.initial())
+        complete = not any(found(s, -1, -1) for s in (instance.initial() if starts is None else starts))
         number = 0
         while complete and number < len(states):
             state = states[number]

@@ -130,12 +130,17 @@ class Instance:
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
-    def for_system(self, system: TransitionSystem) -> Instance:
-        """An instance of another system, with the same constants and surroundings."""
+    def for_system(
+        self, system: TransitionSystem, more: Mapping[Symbol, Definition] | None = None
+    ) -> Instance:
+        """An instance of another system, with the same constants and surroundings.
+
+        more  definitions that its module lacks.
+        """
         other = Instance(
             system,
             self.constants,
-            self.replaced,
+            {**(more or {}), **self.replaced},
             self.reach,
             self.names,
             in_order=self.in_order,

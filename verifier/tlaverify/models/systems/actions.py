@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 
 from tlaverify.kernel.binders import open_bind, placeholder
@@ -52,7 +52,7 @@ def disjuncts(
 
     place_of  the place of a term in the text of a definition.
     """
-    splitter = _Splitter(definitions, place, place_of)
+    splitter = _Splitter(definitions, place, place_of, {symbol.name for symbol in relation.free})
     if isinstance(relation, Apply) and relation.op.kind is Kind.DEFINED:
         body = unfold_head(relation, definitions)
         if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
@@ -104,7 +104,10 @@ class _Splitter:
         definitions: Mapping[Symbol, Definition],
         place: Place,
         place_of: Callable[[Term, Symbol], Place | None],
+        outer: Set[str],
     ) -> None:
+        """``outer``: the names that are free in the relation, which may be a part of an action."""
+        self._outer = outer
         self._definitions = definitions
         self._place = place
         self._place_of = place_of
@@ -164,8 +167,8 @@ class _Splitter:
 
     def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
         """Split the body of \\E.  The parameters of an action get different names."""
-        # The term may be part of an action, whose parameters must not be captured.
-        taken = {b.symbol.name for b in bounds} | {symbol.name for symbol in term.free}
+        # An outer name must not be captured, even if only a condition beside this term uses it.
+        taken = {*self._outer, *(bound.symbol.name for bound in bounds)}
 
         def parameter(variable: Symbol) -> Symbol:
             name = free_name(variable.name, taken.__contains__, "$")

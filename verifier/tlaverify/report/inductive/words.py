@@ -120,7 +120,7 @@ def describe_round(table: InductionTable) -> str:
 
 def _falsehood(table: InductionTable) -> str:
     if not (names := table.false_names):
-        return "the TLC model has an error"
+        return "an Assert fails" if table.subject.model is None else "the TLC model has an error"
     return (
         f"{enumerated(names)} {'is' if len(names) == 1 else 'are'} false in a reachable state{_where(table)}"
     )
@@ -215,8 +215,10 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.FALSE:
         names = enumerated(table.false_names) if table.false_names else ""
         if not table.false_names:
-            return NextStep("correct the specification or the TLC configuration")
-        if table.in_model.violated:
+            return NextStep(
+                "correct the specification" + (" or the TLC configuration" if table.subject.model else "")
+            )
+        if table.in_model.violated and table.subject.model is not None:
             return NextStep(f"correct {names}, the specification or the configuration's replacements")
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")
     cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]

@@ -27,6 +27,7 @@ from tlaverify.induction.engine.turns import (
 )
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.problem.choices import find_choices
+from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.opening import open_exploration
 from tlaverify.induction.question.pacing import RUN_SECONDS, PacedExploration, has_assertions
 from tlaverify.induction.question.subject import Question, Subject, read_subject
@@ -273,6 +274,8 @@ class _Session:
             self._finish_exploration(self._exploration, get_seconds_spent() - began)
         for check in self._checks:
             self._check_small(check)
+        if self._exploration is None and calls_assert(self._subject.system):
+            self._test_assertions()
         if self._proofs:
             self._check_vacuity()
 
@@ -664,6 +667,16 @@ class _Session:
             self._small[check] = replace(finding, model_refused=answer.finding.reason)
         if finding.violation is not None:
             self._listener.violated(CheckAnswer(check, finding))
+
+    def _test_assertions(self) -> None:
+        """Without a model, look for a failed Assert in small instances."""
+        limit = min(_STATES_BEFORE_PROOFS, self._max_states)
+        finding = sample_assertions(self._search.context.get_system(), limit)
+        if finding.status is Status.VIOLATED:
+            self._vacuity[ASSERTIONS] = finding
+            self._listener.violated(CheckAnswer(ASSERTIONS, finding))
+        else:
+            self._warn([note_sample(finding)])
 
     def _check_vacuity(self) -> None:
         """Say so if the proofs may be about a specification that does nothing."""

@@ -24,7 +24,11 @@ from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import Source
 
 _MARK: Final = "\\* verify inductive rewrites only the parts with these digests:"
-_DIGESTS: Final = re.compile(re.escape(_MARK) + r"((?:\n\\\*(?: [0-9a-f]{12})+$)*)\n?", re.MULTILINE)
+_END: Final = "\\* (end of the digests)"
+"""Without it, a comment of the user with a commit's hash would look like one more line of digests."""
+_DIGESTS: Final = re.compile(
+    rf"{re.escape(_MARK)}((?:\n\\\*(?: [0-9a-f]{{12}})+$)*)(?:\n{re.escape(_END)}$)?\n?", re.MULTILINE
+)
 _RETIRED: Final = "\\* No longer part of the proof:"
 
 
@@ -77,7 +81,7 @@ class ProofFile:
             initial_indent="\\* ",
             subsequent_indent="\\* ",
         )
-        return text + "\n".join([_MARK, *digests, ""])
+        return text + "\n".join([_MARK, *digests, _END, ""])
 
 
 def is_proof_file(text: str) -> bool:

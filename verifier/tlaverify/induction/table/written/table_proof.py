@@ -10,7 +10,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
-from tlaverify.check.proofs.recipe import THEOREMS, Recipe
+from tlaverify.check.proofs.recipe import THEOREMS, Recipe, recipe_of
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.builder import CellBuilder
@@ -101,9 +101,11 @@ class TableProof:
         listed = wrap(", ".join(theorems), WIDTH, initial_indent=THEOREMS, subsequent_indent=THEOREMS)
         recipe = ModuleUnit("", "", "", verbatim="\n".join([Recipe(tuple(command)).comment(), *listed]))
         module = replace(module, units=(recipe, *module.units, *self._late))
-        return self._file.write(
-            module, {unit.verbatim for unit in own}, [*self._retired, *self._list_dropped(module)]
-        )
+        earlier = recipe_of("\n".join(piece.text for piece in (self._file.head, *self._file.pieces)))
+        # No other file has a formula from --assume.
+        unassumed = (f"ASSUME {text}" for text in earlier.values("--assume") if text not in command)
+        retired = [*self._retired, *self._list_dropped(module), *unassumed]
+        return self._file.write(module, {unit.verbatim for unit in own}, retired)
 
     def _list_dropped(self, module: ProofModule) -> Iterator[str]:
         """The conjuncts that have left the invariant.  If they came from --lemma, no other file has them."""

@@ -11,7 +11,12 @@ from tlaverify.check.proofs.recipe import auxiliary_theorems
 from tlaverify.check.session.module_files import create_file, edited, replace_file, require_generated
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.check.session.workspace import Workspace
-from tlaverify.induction.table.earlier_proof import find_lost_claim, keeps_properties
+from tlaverify.induction.table.earlier_proof import (
+    find_lost_assumption,
+    find_lost_claim,
+    keeps_properties,
+    require_same_assumptions,
+)
 from tlaverify.induction.table.table import InductionTable
 from tlaverify.induction.table.written.proof_file import is_proof_file
 from tlaverify.models.systems.read import claims
@@ -49,6 +54,11 @@ class ProofTarget:
         if lost and not (keeps_properties(earlier, text) and self._has_obsolete_lemmas(table)):
             message = f"{self.path} is not replaced: it proves {lost}, and the new proof does not"
             raise UsageProblem(message, "name another file with --write FILE, or delete that one")
+        if self.is_finished:
+            require_same_assumptions(self.path, earlier, text)
+            if table.proof is None and (flag := find_lost_assumption(earlier, text, table.record)):
+                message = f"{self.path} is not replaced: it has a finished proof with {flag}"
+                raise UsageProblem(message, "give that flag again, or name another file with --write FILE")
         replace_file(self.path, self.before, edited(self.before, text))
 
     def _has_obsolete_lemmas(self, table: InductionTable) -> bool:

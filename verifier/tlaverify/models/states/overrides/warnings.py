@@ -53,6 +53,20 @@ def first_difference(terms: Iterable[Term]) -> str:
     return next((call.op.name for call in calls if _difference(call)), "")
 
 
+def may_differ_from_definition(call: Apply, ignores_order: bool) -> bool:
+    """Whether evaluating the operator's definition may give another value than TLC.
+
+    ignores_order  whether it does not count that TLC has its own order for the elements of a fold.
+    """
+    if name_in_tlc(call.op) == ("TLC", "SortSeq"):  # the definition does not say where ties go
+        test = call.args[-1]
+        if isinstance(test, Lambda) and is_builtin_of(test.body, ("<", "<=")):
+            return {*test.body.args} != {*map(ref, test.params)}
+        return True
+    how = _difference(call)
+    return how is not None and not (ignores_order and how is _ANY_ORDER)
+
+
 def _difference(call: Apply) -> tuple[str, str] | None:
     """How TLC's value of the call differs from its definition, and a hint; None if it does not."""
     name = name_in_tlc(call.op)

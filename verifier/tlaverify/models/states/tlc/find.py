@@ -55,6 +55,12 @@ def configurations_of(file: Path) -> Iterator[Path]:
             yield config
 
 
+def own_configurations(file: Path) -> list[Path]:
+    """The configurations that are no guess: the module's namesakes, and those of the settings."""
+    own = (file.with_suffix(".cfg"), file)
+    return [c for c in configurations_of(file) if c in own or record_of(c).module == named_path(file)]
+
+
 def _configurations_near(file: Path) -> Iterator[Path]:
     own = file.with_suffix(".cfg")
     if own.is_file():

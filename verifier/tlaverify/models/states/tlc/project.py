@@ -28,7 +28,7 @@ _TYPES: Final[dict[str, type]] = {
 }  # fmt: skip
 _INDUCTIVE_TYPES: Final[dict[str, type]] = {
     "module": str, "invariants": list, "name": str, "config": str, "set": dict, "init": str, "next": str,
-    "cinit": str, "assume": list, "fixed_constants": bool,
+    "cinit": str, "spec": str, "assume": list, "fixed_constants": bool,
 }  # fmt: skip
 _WORDS: Final = {str: "a string", list: "a list of strings", bool: "true or false", dict: "a table"}
 _READ: Final[dict[tuple[Path, str], ProjectSettings]] = {}
@@ -143,6 +143,7 @@ class ProjectSettings:
             assumed=tuple(table.get("assume", ())),
             fixed_constants=table.get("fixed_constants", False),
             name=table.get("name", ""),
+            specification=table.get("spec", ""),
         )
         if any((other.module, other.title) == (record.module, record.title) for other in self.inductive):
             raise self._refuse(f"two tables check {record.title}", table["module"], "give each its own name")

@@ -56,6 +56,11 @@ class ModelRecord:
         """The names of the checks to make; empty for those of the configuration."""
         return tuple(dict.fromkeys(filter(None, (*self.properties, self.expect_violation))))
 
+    @property
+    def names_steps(self) -> bool:
+        """Whether it names both Init and Next."""
+        return bool(self.init and self.next)
+
     def overridden_by(self, other: ModelRecord) -> ModelRecord:
         """Combine two sources.  If ``other`` selects checks, it also decides the expected result."""
         selecting = other if other.selected else self
@@ -105,6 +110,7 @@ class InductiveRecord:
     assumed: tuple[str, ...] = ()
     fixed_constants: bool = False
     name: str = ""
+    specification: str = ""
 
     @property
     def title(self) -> str:

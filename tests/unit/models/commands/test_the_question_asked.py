@@ -1,0 +1,187 @@
+"""A pass answers the question that the user has asked, and the model checker confirms it."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+from random_inductive import planted
+
+Folder = Any
+CASES = Path(__file__).parents[3] / "data" / "asked"
+FIXED = "--fixed-constants"
+
+
+def copy(case: str) -> None:
+    shutil.copytree(CASES / case, ".", dirs_exist_ok=True)
+
+
+@pytest.mark.parametrize(
+    ("case", "command", "code", "words"),
+    [
+        ("captured-parameter", f"inductive Token.tla --inv Logged {FIXED}", 10, "Logged is false"),
+        ("captured-parameter", "inductive Token.tla --inv Counted", 10, "is false in a reachable state"),
+        ("captured-parameter", "inductive Token.tla --next NextOfOne --inv First", 0, "is inductive"),
+        (
+            "init-not-checked",
+            f"inductive Window.tla --init IndInit --inv IndInv {FIXED}",
+            10,
+            "initial state",
+        ),
+        ("order-in-symbolic", "check Pair.tla --symbolic --inv FirstIsA", 10, "after 1 step"),
+        ("order-in-symbolic", "check Jobs.tla --symbolic --inv Fifo", 11, "evaluate SortSeq"),
+        (
+            "order-in-symbolic",
+            "check Replay.tla --symbolic --inv FirstWins --depth 3",
+            11,
+            "evaluate FoldSeq",
+        ),
+        ("order-in-symbolic", "check Replay.tla --symbolic --inv LastWins --depth 3", 11, "evaluate FoldSeq"),
+        ("order-in-symbolic", f"inductive Slice.tla --inv Inv {FIXED}", 11, "evaluate SelectInSubSeq"),
+        ("excluded-constants", f"inductive Leader.tla --cinit ConstInit --inv Inv {FIXED}", 0, "Leader = 3"),
+        ("false-bound", f"inductive Path.tla --inv Near {FIXED}", 10, "Next breaks Near"),
+        ("borrowed-bound", f"inductive Backlog.tla --init InitLoaded --inv Inv {FIXED}", 10, "is false"),
+        ("all-skips-tables", "all", 10, "the invariant is not inductive"),
+        ("all-skips-tables", "check Steps.tla", 10, "the invariant is not inductive"),
+        ("all-skips-tables", "all --only models", 0, "`Inv` of Steps.tla left out"),
+        ("assert-without-model", "inductive Stock.tla --inv Inv", 10, "oversold"),
+        ("assert-without-model", f"inductive Stock.tla --inv Inv {FIXED}", 10, "oversold"),
+        ("assert-without-model", "infer Stock.tla -p Inv", 10, "oversold"),
+        ("other-config", "check Heater.tla --symbolic --init Init --next Next --inv Inv", 10, "heat' = 6"),
+        ("other-config", f"inductive Heater.tla --init Init --next Next --inv Inv {FIXED}", 10, "heat' = 6"),
+        (
+            "deadlock",
+            "check Doors.tla --symbolic --inv Inv --depth 5",
+            0,
+            "no behaviour has more than 2 steps",
+        ),
+        ("fold-order", "check Pick.tla --symbolic --inv Inv", 0, "folds choose as TLC does"),
+        ("fold-order", f"inductive Pick.tla --inv Inv {FIXED}", 11, "folds choose as TLC does"),
+        pytest.param("error-after-the-proof", "infer Reply.tla", 11, "<<0, 0>>", marks=pytest.mark.slow),
+    ],
+)
+def test_the_answer_is_about_the_question(
+    folder: Folder, case: str, command: str, code: int, words: str
+) -> None:
+    copy(case)
+    assert folder.verify(command) == code, folder.output
+    assert words in folder.output
+
+
+@pytest.mark.parametrize(
+    ("case", "file", "old", "new", "code"),
+    [
+        ("weaker-gate", "Queue.tla", "Gen(6)", "Gen(1)", 13),
+        ("weaker-gate", "Queue.tla", "Gen(6) /\\ done = Gen(1)", "Gen(1) /\\ done = Gen(6)", 13),
+        ("weaker-gate", "tlaverify.toml", 'set = { Fault = "<- Crash" }', "", 13),
+        ("init-without-conjuncts", "Pool.tla", "used = 0", "used = 1", 10),
+    ],
+)
+def test_the_gate_notices_another_question(
+    folder: Folder, case: str, file: str, old: str, new: str, code: int
+) -> None:
+    copy(case)
+    assert folder.verify("ledger update") == folder.verify("ledger check") == 0, folder.output
+    folder.edit(file, old, new)
+    assert folder.verify("ledger check") == code, folder.output
+
+
+def test_a_moved_assume_is_no_change(folder: Folder) -> None:
+    copy("all-skips-tables")
+    folder.edit("Steps.tla", "n + 2", "n + 1")
+    assert folder.verify("ledger update") == 0, folder.output
+    folder.edit("Steps.tla", "ASSUME", "\n\nASSUME")
+    assert folder.verify("ledger check") == folder.verify("all") == 0, folder.output
+
+
+@pytest.mark.parametrize("flags", [f"--inv Logged {FIXED}", "--inv Counted"])
+def test_the_last_check_alone_rejects_a_captured_parameter(folder: Folder, flags: str) -> None:
+    copy("captured-parameter")
+    with planted("splitting Next captures a parameter"):
+        assert folder.verify(f"inductive Token.tla {flags}") == 10, folder.output
+    assert "CTI" not in folder.output
+
+
+def test_the_last_check_also_steps_from_unreachable_states(folder: Folder) -> None:
+    copy("captured-parameter")
+    folder.edit("Token.tla", "Take(n) == ", "Take(n) == holder = 2 /\\ ")
+    with planted("splitting Next captures a parameter"):
+        assert folder.verify(f"inductive Token.tla --inv Logged {FIXED}") == 11, folder.output
+    assert "the step from holder = 2, log = 2 to holder = 1, log = 2 breaks" in folder.output
+
+
+def test_the_replay_on_next_alone_rejects_a_step_of_a_wrong_column(folder: Folder) -> None:
+    copy("captured-parameter")
+    with planted("splitting Next captures a parameter"):
+        assert folder.verify(f"inductive Token.tla --next NextOfOne --inv First {FIXED}") == 11, folder.output
+
+
+@pytest.mark.parametrize(
+    ("action", "words"),
+    [
+        (r"\E n : n = x + 1 /\ x' = n", r"cannot compute \E n :"),
+        (r"x' = (CHOOSE n : n = x + 1)", "cannot compute CHOOSE n :"),
+        (r"x' > x", "cannot compute x'"),
+    ],
+)
+def test_what_the_encoder_cannot_compute_is_no_bound(folder: Folder, action: str, words: str) -> None:
+    folder.module("M", f"VARIABLE x\nInit == x = 0\nNext == {action}\nInv == x \\in Nat")
+    assert folder.verify(f"inductive M.tla --inv Inv {FIXED}") == 11
+    assert words in folder.output and "bound:" not in folder.output
+
+
+@pytest.mark.parametrize(("last", "code"), [(2, 0), (3, 10)])
+def test_a_tuple_pattern_has_a_domain(folder: Folder, last: int, code: int) -> None:
+    text = rf"""VARIABLES x, seen
+Edge == {{<<0, 1>>, <<1, 2>>, <<2, {last}>>}}
+Init == x = 0 /\ seen = {{}}
+Next == \E <<a, b>> \in Edge \ seen : x = a /\ x' = b /\ seen' = seen \cup {{<<a, b>>}}
+Inv == x \in 0..2 /\ seen \subseteq Edge /\ \A <<a, b>> \in seen : a <= b"""
+    folder.module("M", text)
+    assert folder.verify(f"inductive M.tla --inv Inv {FIXED}") == code, folder.output
+    assert folder.verify("check M.tla --symbolic --inv Inv --depth 3") == code, folder.output
+
+
+def test_a_named_specification_keeps_its_own_start(folder: Folder) -> None:
+    text = "VARIABLE x\nInit == x = 0\nNext == x' = x\nLate == x = 1 /\\ [][Next]_x\nInv == x \\in {1}"
+    folder.module("M", text)
+    assert folder.verify("inductive M.tla --spec Late --inv Inv") == 0
+    assert "Init is not checked" in folder.output
+    Path("tlaverify.toml").write_text('[[inductive]]\nmodule="M.tla"\ninvariants=["Inv"]\nspec="Late"\n')
+    assert folder.verify("all") == 0, folder.output
+
+
+def test_some_behaviour_ends_in_a_deadlock(folder: Folder) -> None:
+    copy("deadlock")
+    folder.edit("Doors.tla", 'door = "opened"', 'door = "opening"')
+    assert folder.verify("check Doors.tla --symbolic --inv Inv --depth 5") == 0
+    assert "deadlock after 2 steps" in folder.output
+    assert folder.verify("check Doors.tla --symbolic --inv Inv --depth 5 --no-deadlock") == 0
+    assert "deadlock after" not in folder.output
+
+
+class TestWriting:
+    COMMAND, FILE = "inductive Stock.tla --inv Inv --write", Path("StockInductive.tla")
+
+    @pytest.fixture(autouse=True)
+    def written(self, folder: Folder) -> None:
+        copy("lost-assumption")
+        assert folder.verify(f"{self.COMMAND} --assume 'Batch > 0'") == 0
+
+    @pytest.mark.parametrize("flags", ["", "--assume 'Batch > 5'"])
+    def test_other_assumptions_do_not_replace_a_finished_proof(self, folder: Folder, flags: str) -> None:
+        before = self.FILE.read_bytes()
+        assert folder.verify(f"{self.COMMAND} {flags}") != 0
+        assert "is not replaced" in folder.output and self.FILE.read_bytes() == before
+
+    def test_the_assumption_may_move_into_the_module(self, folder: Folder) -> None:
+        folder.edit("Stock.tla", "VARIABLE", "ASSUME Batch > 0\nVARIABLE")
+        assert folder.verify(self.COMMAND) == 0, folder.output
+        assert "Batch > 0" in self.FILE.read_text(encoding="utf-8").partition("\n====")[2]
+
+    def test_a_comment_that_looks_like_a_digest_stays(self, folder: Folder) -> None:
+        self.FILE.write_text(self.FILE.read_text(encoding="utf-8") + "\\* 3fa2b1c9d0e4\n", encoding="utf-8")
+        assert folder.verify(f"{self.COMMAND} --assume 'Batch > 0'") == 0
+        assert "3fa2b1c9d0e4" in self.FILE.read_text(encoding="utf-8")

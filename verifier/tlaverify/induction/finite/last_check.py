@@ -1,0 +1,206 @@
+"""Test what the circuits have let pass, with the model checker on the user's own Init, Next and invariants.
+
+Nothing is split into actions or conjuncts here, and the circuits only supply states to begin with.  So the
+test sees a fault in the splitting, in the encoder, or in the choice of bounds.  It proves nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice, pairwise
+from typing import Final
+
+from tlaverify.induction.finite.draw import DrawnState, DrawTask, draw_states
+from tlaverify.induction.finite.models import evaluate_claim
+from tlaverify.induction.finite.problem import FixedSystem, State
+from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.explore import Reached, explore
+from tlaverify.models.states.explore import State as Row
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.overrides.table import override_of
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.traces.trace import Trace, action_between
+from tlaverify.solvers.schedule.calls import WorkerCall
+from tlaverify.solvers.schedule.run import run_calls
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+_DRAWN_STATES: Final = 30
+_DRAWN_CONSTANTS: Final = 3
+"""The model checker compiles the specification again for each choice of the constants."""
+_EXPLORED_STATES: Final = 300
+_SUCCESSORS: Final = 20
+_ITERATIONS: Final = 2_000
+"""The work of generated code for one drawn state.  With these limits, most tests take 0.1 s."""
+_ARGUMENT_ITERATIONS: Final = 2_000
+"""A step of a trace is shown without its arguments if they take longer to find."""
+_NO_VALUE: Final = (NotExplored, OutOfSteps, RecursionError)
+
+
+class LastCheck:
+    """The test for one choice of constants.  The methods raise KeyboardInterrupt.
+
+    tested  the number of states in which an invariant was evaluated.
+    """
+
+    def __init__(
+        self, system: TransitionSystem, instance: Instance, fixed: FixedSystem, pool: WorkerPool
+    ) -> None:
+        self._fixed, self._pool = fixed, pool
+        self._system = replace(system, module=instance.system.module)
+        # A lemma from the command line may use definitions that the model's module lacks.
+        known = instance.system.definitions
+        more = {s: own for s, own in system.definitions.items() if s not in known and not override_of(s)}
+        self._with_actions = instance.for_system(self._system, more)
+        whole = Action("Next", (), system.next, system.place)
+        self._instance = instance.for_system(replace(self._system, actions=(whole,)), more)
+        self._instance.work.is_bounded = True
+        self._reached: Reached | None = None
+        self.tested = 0
+
+    def find_violations(
+        self,
+        invariants: Mapping[str, Term],
+        constraints: Iterable[Term] = (),
+        action_constraints: Iterable[Term] = (),
+    ) -> dict[str, Trace]:
+        """Explore briefly from some initial states.  Returns a behaviour for each false invariant."""
+        keep, allow = (
+            self._compile(conjunction([*constraints])),
+            self._compile(conjunction([*action_constraints])),
+        )
+        tests = {name: self._compile(formula) for name, formula in invariants.items()}
+        violating: dict[str, Row] = {}
+
+        def visit(state: Row) -> bool:
+            for name, holds in tests.items():
+                if name not in violating and holds(state) is False:
+                    violating[name] = state
+            self.tested += 1
+            return len(violating) == len(tests)
+
+        starts = self._list_initial_states()
+        with suppress(*_NO_VALUE):
+            self._reached = explore(
+                self._instance,
+                _EXPLORED_STATES,
+                lambda s: keep(s) is True,
+                visit,
+                lambda *step: allow(*step) is True,
+                starts=starts,
+            )
+        traces = {}
+        if (reached := self._reached) is not None:
+            for name, last in violating.items():
+                path = reached.path_to(reached.states.index(last))
+                states = [self._name_values(reached.states[number]) for number in path]
+                traces[name] = make_trace(self._with_actions, self._fixed, invariants[name], states)
+        return traces
+
+    def find_deadlock(self) -> int | None:
+        """The number of steps to the first explored state that has no successor; None if there is none."""
+        if (reached := self._reached) is None:
+            return None
+        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS * _DRAWN_STATES):
+            for number in sorted(set(range(len(reached.states))).difference(reached.parents)):
+                is_stuck = next(self._instance.successors(reached.states[number]), None) is None
+                if is_stuck and not self._instance.reach.cut:
+                    return len(reached.path_to(number)) - 1
+        return None
+
+    def find_breaking_step(self, assumed: Term, invariant: Term) -> tuple[State, State] | None:
+        """A step from a drawn state of ``assumed`` to one in which the invariant is false."""
+        holds = self._compile(invariant)
+        for drawn in _draw(DrawTask(self._fixed, assumed, False, _DRAWN_STATES), self._pool):
+            with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS):
+                for after in islice(self._instance.successors(self._as_row(drawn)), _SUCCESSORS):
+                    if holds(after) is False and self._is_real(drawn, assumed):
+                        return drawn.state, self._name_values(after)
+                    self.tested += 1
+        return None
+
+    def _list_initial_states(self) -> list[Row]:
+        """The model checker lists the states in order, so its first few are alike.  Drawn ones differ."""
+        listed: list[Row] = []
+        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS):
+            for state in islice(self._instance.initial(), _DRAWN_STATES):
+                listed.append(state)
+            if len(listed) < _DRAWN_STATES and not self._instance.reach.cut:
+                return listed
+        init = self._system.init
+        drawn = _draw(DrawTask(self._fixed, init, True, _DRAWN_STATES), self._pool)
+        return [*listed, *(self._as_row(one) for one in drawn if self._is_real(one, init))]
+
+    def _compile(self, formula: Term) -> Callable[..., bool | None]:
+        """The truth of the formula in a state, or in a step; None if it has no value there."""
+        instance = self._instance
+        count = 2 if instance.reads(formula).after else 1
+
+        def holds(*states: Row) -> bool | None:
+            try:
+                return bool(instance.call(instance.predicate(formula), *states[:count]))
+            except (NotExplored, RecursionError):
+                return None
+
+        return holds
+
+    def _is_real(self, drawn: DrawnState, formula: Term) -> bool:
+        meaning = self._fixed.interpret(drawn.state, None, drawn.witnesses)
+        return evaluate_claim(self._fixed.rename(formula), meaning) is True
+
+    def _as_row(self, drawn: DrawnState) -> Row:
+        return tuple(drawn.state[variable] for variable in self._system.variables)
+
+    def _name_values(self, row: Row) -> State:
+        return dict(zip(self._system.variables, row, strict=True))
+
+
+def list_last_checks(
+    system: TransitionSystem, instance: Instance, fixed: FixedSystem, pool: WorkerPool
+) -> Iterator[LastCheck]:
+    """The test for the instance, or one for each of a few drawn values of its unknown constants."""
+    if not fixed.unknowns:
+        yield LastCheck(system, instance, fixed, pool)
+        return
+    for drawn in _draw(
+        DrawTask(replace(fixed, variables=()), builtin("TRUE"), False, _DRAWN_CONSTANTS), pool
+    ):
+        known = replace(fixed, constants={**fixed.constants, **drawn.state}, unknowns={}, assumed=())
+        meaning = known.interpret({}, None, drawn.witnesses)
+        if all(truth(formula, meaning) is True for formula in fixed.assumed):
+            yield LastCheck(system, Instance(system, known.constants, in_order=True), known, pool)
+
+
+def _draw(task: DrawTask, pool: WorkerPool) -> list[DrawnState]:
+    results: list[object] = []
+    run_calls([WorkerCall(draw_states, task)], pool, lambda _, result: results.append(result))
+    return [result for result in results if isinstance(result, DrawnState)]
+
+
+def make_trace(
+    instance: Instance,
+    fixed: FixedSystem,
+    goal: Term,
+    states: Sequence[State],
+    witnesses: tuple[Value, ...] = (),
+) -> Trace:
+    """The behaviour, with the names of its actions."""
+    system = instance.system
+
+    def name_step(before: State, after: State) -> ActionTaken:
+        meaning = fixed.interpret(before, after, witnesses)
+        for number, action in enumerate(system.actions):
+            if truth(fixed.rename(action.closed), meaning) is True:
+                rows = (tuple(state[v] for v in system.variables) for state in (before, after))
+                with suppress(*_NO_VALUE), instance.allowing(_ARGUMENT_ITERATIONS):
+                    return action_between(instance, number, *rows)
+                return ActionTaken(action.name)
+        return ActionTaken("Next")
+
+    values = tuple({v: state[v] for v in system.variables} for state in states)
+    return Trace(instance, goal, values, tuple(name_step(*step) for step in pairwise(states)))

@@ -1,0 +1,66 @@
+"""Record what a question asks, so that a later run can tell whether it asks the same."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from tlaverify.check.ledger.model import QuestionPart
+from tlaverify.check.ledger.models import list_settings
+from tlaverify.induction.finite.constants import FixedConstants
+from tlaverify.induction.question.assertions import calls_assert
+from tlaverify.induction.question.subject import Subject
+from tlaverify.kernel.term import Term, builtin
+from tlaverify.language.semantics.meaning import statement_digest
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.systems.system import TransitionSystem
+
+
+def record_question(
+    subject: Subject,
+    system: TransitionSystem,
+    invariants: Sequence[tuple[str, Term]],
+    assumptions: Mapping[Term, str],
+    constants: FixedConstants | None = None,
+) -> tuple[QuestionPart, ...]:
+    """The parts of the question, in an order that depends only on them.
+
+    system       the subject's, with the definitions that the lemmas and the assumptions need.
+    assumptions  those on which the answer rests, each with its origin.
+    constants    None if the question is about all constants that the assumptions allow.
+    """
+
+    def digest(formula: Term) -> str:
+        return statement_digest(formula, system.definitions.get)
+
+    def write(formula: Term) -> str:
+        return show(formula, ONE_LINE, names=NamesAt(system.module.scope))
+
+    parts = [
+        QuestionPart("Init", "", digest(system.init)),
+        QuestionPart("Next", "", digest(builtin("[]_", system.next, system.subscript))),
+        *(QuestionPart("invariant", name, digest(formula)) for name, formula in invariants),
+        *(QuestionPart("assumption", write(f), digest(f), origin) for f, origin in assumptions.items()),
+    ]
+    if calls_assert(system):
+        parts.append(QuestionPart("assertions", ""))
+    if constants is not None:
+        parts += _list_choices(constants)
+        parts += (
+            QuestionPart("bound", v.name, f"Gen({write(n)}) {digest(n)}") for v, n in subject.bounds.items()
+        )
+    if subject.model is not None:
+        # Without fixed constants, the model is explored with its replacements.
+        settings = (s for s in list_settings(subject.model) if s.setting.endswith(("<-", "(...)")))
+        parts += (QuestionPart("replacement", s.setting.split()[1], s.value) for s in settings)
+    return tuple(sorted(set(parts)))
+
+
+def _list_choices(constants: FixedConstants) -> Iterator[QuestionPart]:
+    if constants.unknowns:  # only the assumptions say which values they have
+        yield QuestionPart("constants", constants.describe(), origin="--cinit")
+        return
+    for instance in constants.instances:
+        values = sorted(f"{symbol.name} = {to_text(value)}" for symbol, value in instance.constants.items())
+        yield QuestionPart("constants", ", ".join(values) or "the module as written")
