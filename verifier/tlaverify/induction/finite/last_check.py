@@ -1,11 +1,12 @@
 """Test what the circuits have let pass, with the model checker on the user's own Init, Next and invariants.
 
-Nothing is split into actions or conjuncts here, and the circuits only supply states to begin with.  So the
+The table's rows and columns play no part here, and the circuits only supply states to begin with.  So the
 test sees a fault in the splitting, in the encoder, or in the choice of bounds.  It proves nothing.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -25,6 +26,7 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import override_of
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.models.traces.trace import Trace, action_between
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
@@ -33,10 +35,12 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 _DRAWN_STATES: Final = 30
 _DRAWN_CONSTANTS: Final = 3
 """The model checker compiles the specification again for each choice of the constants."""
-_EXPLORED_STATES: Final = 300
-_SUCCESSORS: Final = 20
+_EXPLORED_STATES: Final = 200
+_SUCCESSORS: Final = 10
 _ITERATIONS: Final = 2_000
 """The work of generated code for one drawn state.  With these limits, most tests take 0.1 s."""
+_SLOW_TRIES: Final = 2
+"""A conjunct that generated code cannot finish is dropped after so many more states."""
 _ARGUMENT_ITERATIONS: Final = 2_000
 """A step of a trace is shown without its arguments if they take longer to find."""
 _NO_VALUE: Final = (NotExplored, OutOfSteps, RecursionError)
@@ -45,7 +49,7 @@ _NO_VALUE: Final = (NotExplored, OutOfSteps, RecursionError)
 class LastCheck:
     """The test for one choice of constants.  The methods raise KeyboardInterrupt.
 
-    tested  the number of states in which an invariant was evaluated.
+    tested  how often a formula about the state had a value.
     """
 
     def __init__(
@@ -61,6 +65,7 @@ class LastCheck:
         self._instance = instance.for_system(replace(self._system, actions=(whole,)), more)
         self._instance.work.is_bounded = True
         self._reached: Reached | None = None
+        self._failures: Final = Counter[Term]()
         self.tested = 0
 
     def find_violations(
@@ -81,7 +86,6 @@ class LastCheck:
             for name, holds in tests.items():
                 if name not in violating and holds(state) is False:
                     violating[name] = state
-            self.tested += 1
             return len(violating) == len(tests)
 
         starts = self._list_initial_states()
@@ -93,6 +97,7 @@ class LastCheck:
                 visit,
                 lambda *step: allow(*step) is True,
                 starts=starts,
+                answers=_DRAWN_STATES,
             )
         traces = {}
         if (reached := self._reached) is not None:
@@ -106,7 +111,7 @@ class LastCheck:
         """The number of steps to the first explored state that has no successor; None if there is none."""
         if (reached := self._reached) is None:
             return None
-        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS * _DRAWN_STATES):
+        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS * _DRAWN_STATES, answers=1):
             for number in sorted(set(range(len(reached.states))).difference(reached.parents)):
                 is_stuck = next(self._instance.successors(reached.states[number]), None) is None
                 if is_stuck and not self._instance.reach.cut:
@@ -117,17 +122,16 @@ class LastCheck:
         """A step from a drawn state of ``assumed`` to one in which the invariant is false."""
         holds = self._compile(invariant)
         for drawn in _draw(DrawTask(self._fixed, assumed, False, _DRAWN_STATES), self._pool):
-            with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS):
+            with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS, answers=1):
                 for after in islice(self._instance.successors(self._as_row(drawn)), _SUCCESSORS):
                     if holds(after) is False and self._is_real(drawn, assumed):
                         return drawn.state, self._name_values(after)
-                    self.tested += 1
         return None
 
     def _list_initial_states(self) -> list[Row]:
         """The model checker lists the states in order, so its first few are alike.  Drawn ones differ."""
         listed: list[Row] = []
-        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS):
+        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS, answers=1):
             for state in islice(self._instance.initial(), _DRAWN_STATES):
                 listed.append(state)
             if len(listed) < _DRAWN_STATES and not self._instance.reach.cut:
@@ -137,17 +141,38 @@ class LastCheck:
         return [*listed, *(self._as_row(one) for one in drawn if self._is_real(one, init))]
 
     def _compile(self, formula: Term) -> Callable[..., bool | None]:
-        """The truth of the formula in a state, or in a step; None if it has no value there."""
-        instance = self._instance
-        count = 2 if instance.reads(formula).after else 1
+        """The truth of the formula in a state, or in a step; None if it is not known.
+
+        One conjunct that is too costly, such as Apalache's types with ``\\E A \\in SUBSET S``, must not
+        keep the others from being tested.
+        """
+        parts = list(all_conjuncts(formula, self._instance.own_definitions))
 
         def holds(*states: Row) -> bool | None:
-            try:
-                return bool(instance.call(instance.predicate(formula), *states[:count]))
-            except (NotExplored, RecursionError):
-                return None
+            values = {self._evaluate(part, states) for part in parts}
+            if False in values:
+                return False
+            return None if None in values else True
 
         return holds
+
+    def _evaluate(self, formula: Term, states: Sequence[Row]) -> bool | None:
+        instance, failures = self._instance, self._failures[formula]
+        if failures > _SLOW_TRIES:
+            return None
+        self._failures[formula] += bool(failures)
+        states = states if instance.reads(formula).after else states[:1]
+        try:
+            # Generated code asks the evaluator for what it cannot list, which takes a thousand times as long.
+            with instance.allowing(_ITERATIONS * _SUCCESSORS, answers=_SLOW_TRIES if failures else 0):
+                value = bool(instance.call(instance.predicate(formula), *states))
+        except OutOfSteps:
+            self._failures[formula] += 1
+            return None
+        except (NotExplored, RecursionError):
+            return None
+        self.tested += bool(instance.reads(formula).now)
+        return value
 
     def _is_real(self, drawn: DrawnState, formula: Term) -> bool:
         meaning = self._fixed.interpret(drawn.state, None, drawn.witnesses)

@@ -73,6 +73,7 @@ def explore(
     allow: Callable[[State, State], bool] | None = None,
     *,
     starts: Iterable[State] | None = None,
+    answers: int | None = None,
 ) -> Reached:
     """The reachable states, at most ``limit``.
 
@@ -81,10 +82,11 @@ def explore(
     allow  steps for which it is False are not taken, as by TLC's ACTION_CONSTRAINT.
     until  the search ends with the first state for which it is True; this state is then the last one.
     starts  the states to begin with, instead of all initial states.
+    answers  as in ``Instance.allow``.
 
     The search also stops after about ``STEPS * limit`` iterations, and at a huge state.  Raises NotExplored.
     """
-    instance.allow(STEPS_PER_STATE * (limit + 100))
+    instance.allow(STEPS_PER_STATE * (limit + 100), answers)
     seen: dict[State, None] = {}
     states: list[State] = []
     parents: list[int] = []
