@@ -43,7 +43,7 @@ SCRIPTS: Final = {
         "against_tlc": "compare the verdicts and state counts of models with TLC's",
         "against_pcal": "compare translations of PlusCal with pcal.trans, and list the stale ones",
         "public_models": "run public models as their projects do, with TLC and with verify check",
-        "random_inductive": "compare the circuits for fixed constants with listed states",
+        "random_inductive": "compare verify inductive and --symbolic with listed states",
         "random_models": "write small random TLC models for against_tlc",
         "compare_values": "compare the values of random expressions with TLC's",
         "random_projects": "compare how TLC and we read random projects of several files",

@@ -1,293 +1,132 @@
-"""``python -m bench random_inductive [--count N] [--first SEED] [--faults]``: circuits against listed states.
+"""``python -m bench random_inductive [--count N] [--first SEED] [--faults]``: commands against listed states.
 
-Each seed gives a specification and a candidate invariant.  The model checker lists all states of the types,
-and their successors.  It does so for three meanings of what TLA+ leaves open: CHOOSE, CASE, and operators
-outside their domains.  A cell that "holds for these constants" must hold for all three.  The symbolic search
-must find a violation at the same depth as the exploration.
+Each seed gives a specification.  ``verify inductive --fixed-constants`` and ``verify check --symbolic`` must
+agree with the model checker, which lists all its states.  Some specifications nest actions that reuse a name,
+and some have a second initial predicate.  Every fourth seed also gives a module whose ASSUME is weaker than
+its model, which ``verify inductive`` must not prove if other constants break it.
 
-With ``--faults``, each of ``FAULTS`` is planted in the encoder in turn, and some seed must expose it.
+``random_circuits.py`` also compares the circuits directly, cell by cell.  With ``--faults``, each of its
+``FAULTS`` is planted in the encoder in turn, and some seed must expose it.
 """
 
 from __future__ import annotations
 
 import argparse
-import inspect
-import re
+import io
+import json
 import sys
 import tempfile
-import textwrap
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
-from dataclasses import replace
+from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 from random import Random
 from typing import Any, Final
 
-from tlaverify.encodings.finite import choose, circuit, construct, elements, ground, sequences, step
-from tlaverify.induction.finite.cells import CellsTask, ColumnTask, FiniteResult, decide_columns
-from tlaverify.induction.finite.problem import FixedSystem
-from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollTask, unroll
+from random_circuits import DEPTH, FAULTS, KNOWN, ROWS, Comparison, RandomSpecification, check_seed, exposes
+
+from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.deep import deeply
-from tlaverify.kernel.term import Term, ref
-from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.kernel.term import ref
+from tlaverify.language.semantics.load import load_module
 from tlaverify.models.modelcheck.model import default_system
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import NotExplored
-from tlaverify.models.systems import actions
-from tlaverify.solvers.schedule.options import Options
+from tlaverify.models.traces.trace import search_instance
 
-DEPTH: Final = 3
-KNOWN: Final = KnownModules()
-
-TYPES: Final = {  # a variable's sort, its type for the encoder, and the same type as a finite set
-    "x": ("N", r"x \in 0..2", r"x \in 0..2"),
-    "w": ("N", r"w \in Int /\ w >= 0 /\ w < 3", r"w \in 0..2"),
-    "b": ("B", r"b \in BOOLEAN", r"b \in BOOLEAN"),
-    "s": ("S", r"s \subseteq 0..2", r"s \in SUBSET (0..2)"),
-    "t": ("S", r"\E A \in SUBSET (0..1) : t = {a + 1 : a \in A}", r"t \in SUBSET (1..2)"),
-    "f": ("F", r"f \in [0..1 -> 0..1]", r"f \in [0..1 -> 0..1]"),
-    "p": (
-        "F",
-        r"\E D \in SUBSET (0..1) : p \in [D -> 1..2]",
-        r"p \in UNION {[D -> 1..2] : D \in SUBSET (0..1)}",
-    ),
-    "q": ("Q", r"q \in Seq(0..1) /\ Len(q) <= 2", r"q \in UNION {[1..n -> 0..1] : n \in 0..2}"),
-    "m": ("M", r"m \subseteq [k : 0..1] \cup [v : {1}]", r"m \in SUBSET ([k : 0..1] \cup [v : {1}])"),
-    "r": ("R", r"r \in [k : 0..1] \cup [v : 0..1]", r"r \in [k : 0..1] \cup [v : 0..1]"),
-}
-# $N is a number, #N one that may use the bound variable ?, and so on.  The first two forms are leaves.
-FORMS: Final = {
-    "N": r"""0; 1; 2; $N + $N; $N - $N; $N * 2; $N % 3; $N \div 2; Cardinality($S); Cardinality($M);
-        Len($Q); At($F, $N); At($Q, $N); At($R, "k"); First($Q); Pick($S); Arm($B, $N, $B, $N); Sum($S);
-        LET ? == $N IN #N; ApaFoldSet(LAMBDA z?, ? : z? + #N, 0, $S);
-        ApaFoldSeqLeft(LAMBDA z?, ? : 2 * z? + #N, 0, $Q)""",
-    "B": r"""TRUE; FALSE; $N = $N; $N < $N; $N <= $N; $N \in $S; $S \subseteq $S; $S = $S; $Q = $Q;
-        $F = $F; $R \in $M; $R = $R; ~$B; $B /\ $B; $B \/ $B; $B => $B; $B <=> $B; \A ? \in $S : #B;
-        \E ? \in $S : #B; $F \in [$S -> $S]; $Q \in Seq($S); \E ? \in SUBSET $S : Cardinality(?) = $N;
-        \E ? \in $M : "k" \in DOMAIN ? /\ ?.k = $N""",
-    "S": r"""{}; {1, 2}; {$N}; {$N, $N}; $S \cup $S; $S \cap $S; $S \ $S; {? \in $S : #B};
-        {#N : ? \in $S}; $N .. $N; DOMAIN $F; DOMAIN $Q; UNION {#S : ? \in $S}; UNION {$S, $S}""",
-    "F": r"""[? \in 0..1 |-> 1]; 0 :> 1; [? \in $S |-> #N]; [? \in 0..1 |-> #N]; [$F EXCEPT ![$N] = $N];
-        $F @@ $F""",
-    "Q": r"""<<>>; <<1>>; <<$N, $N>>; Append($Q, $N); $Q \o $Q; Rest($Q); [$Q EXCEPT ![$N] = $N];
-        Part($Q, $N, $N); SelectSeq($Q, LAMBDA ? : #B)""",
-    "R": r"""[k |-> 0]; [v |-> 1]; [k |-> $N]; [v |-> $N]; [$R EXCEPT !.k = $N]""",
-    "M": r"""{}; {[k |-> 1]}; $M \cup {$R}; $M \ {$R}; $M \cup [k : $S]; {[k |-> #N] : ? \in $S}""",
-}
-OPEN: Final = {  # what TLA+ leaves open, and how to complete it with the value JUNK and the order ORDER
-    "At(g, i)": ("g[i]", r"IF i \in DOMAIN g THEN g[i] ELSE JUNK"),
-    "First(g)": ("Head(g)", "IF g = <<>> THEN JUNK ELSE Head(g)"),
-    "Rest(g)": ("Tail(g)", "IF g = <<>> THEN <<JUNK>> ELSE Tail(g)"),
-    "Part(g, i, j)": (
-        "SubSeq(g, i, j)",
-        r"IF i > j \/ (i > 0 /\ j <= Len(g)) THEN SubSeq(g, i, j) ELSE <<JUNK>>",
-    ),
-    "Pick(U)": (
-        r"CHOOSE u \in U : TRUE",
-        r"IF U = {} THEN JUNK ELSE CHOOSE u \in U : \A o \in U : u ORDER o",
-    ),
-    "Arm(c, i, d, j)": (
-        "CASE c -> i [] d -> j",
-        r"IF c /\ (d => 0 ORDER 1) THEN i ELSE IF d THEN j ELSE JUNK",
-    ),
-}
-COMPLETIONS: Final = {"Low": ("0", "<="), "High": ("7", ">=")}
-ROWS: Final = ("Types", "P", "Q")
-
-FAULTS: Final[dict[str, tuple[Any, str, str]]] = {
-    "CHOOSE takes the first value": (choose.select_one, "if is_free and", "if False and"),
-    "an undefined formula is false": (ground.Grounder.formula, "self.circuit.new_input()", "-1"),
-    "a count is one short": (circuit.Circuit.count, "for lit in counted", "for lit in list(counted)[1:]"),
-    "a disjunct of an action is lost": (step.StepBuilder.merge, "if all(step.state", "if any(step.state"),
-    "sequences are cut silently": (elements._pick_sequence, "most = known", "most = 1"),
-    "EXCEPT keeps the old value": (construct._update, "(hit.holds, new)", "(hit.holds, old)"),
-    "splitting Next captures a parameter": (
-        actions._Splitter._bound,
-        "*self._outer",
-        "*(s.name for s in term.free)",
-    ),
-    "the tail of <<>> is <<>>": (sequences._tail, "(s.exact, s.longer(0))", "(s.exact,)"),
-}
+RANGES: Final = {"Nat": range(4), "Int": range(-2, 4), "Nat \\ {0}": range(1, 4)}
+"""For each set of an ASSUME, the values of the constant for which states are listed."""
 
 
-class RandomSpecification:
-    def __init__(self, seed: int) -> None:
-        self.random = Random(seed)
-        self.variables = self.random.sample(sorted(TYPES), self.random.choice((2, 2, 3)))
-        self.is_total = self.random.random() < 0.4
-        self.names = 0
-
-    def draw(self, sort: str, depth: int, bound: tuple[str, ...] = ()) -> str:
-        forms = [form.strip() for form in FORMS[sort].split(";")]
-        names = [v for v in self.variables if TYPES[v][0] == sort] + list(bound if sort == "N" else ())
-        if depth <= 0 or self.random.random() < 0.15:
-            forms = forms[:2] + 3 * names
-        else:
-            forms = [*forms[2:], f"IF $B THEN ${sort} ELSE ${sort}"]
-            sorts = {f"${TYPES[v][0]}" for v in self.variables}
-            forms += 3 * [form for form in forms if any(own in form for own in sorts)]
-        if self.is_total:
-            forms = [form for form in forms if not any(form.startswith(call[:3]) for call in OPEN)]
-        self.names += 1
-        name = f"n{self.names}"
-
-        def fill(hole: re.Match[str]) -> str:
-            return self.draw(hole[2], depth - 1, (*bound, name) if hole[1] == "#" else bound)
-
-        return f"({re.sub(r'([$#])([A-Z])', fill, self.random.choice(forms).replace('?', name))})"
-
-    def draw_condition(self, depth: int) -> str:
-        """A formula that reads the state twice, and so is seldom constant."""
-        while True:
-            text = self.draw("B", depth)
-            if sum(text.count(f"({v})") for v in self.variables) > 1 and "(TRUE)" not in text:
-                return text
-
-    def draw_action(self, variables: list[str], bound: tuple[str, ...] = ()) -> str:
-        form, self.names = self.random.random(), self.names + 1
-        if form < 0.12:
-            return f"({self.draw_action(variables, bound)} \\/ {self.draw_action(variables, bound)})"
-        if form < 0.2:
-            arms = self.draw_action(variables, bound), self.draw_action(variables, bound)
-            return f"(IF {self.draw('B', 2, bound)} THEN {arms[0]} ELSE {arms[1]})"
-        if form < 0.3:
-            name = f"n{self.names}"
-            body = self.draw_action(variables, (*bound, name))
-            return f"(\\E {name} \\in {self.draw('S', 1, bound)} : {body})"
-        if len(variables) > 1:
-            return f"({self.draw_action(variables[:1], bound)} /\\ {self.draw_action(variables[1:], bound)})"
-        (v,), sort = variables, TYPES[variables[0]][0]
-        if form < 0.55:
-            return f"UNCHANGED {v}"
-        if form < 0.65 and sort in "NR":
-            return f"{v}' \\in {self.draw('S' if sort == 'N' else 'M', 1, bound)}"
-        return f"{v}' = {self.draw(sort, self.random.randint(1, 2), bound)}"
-
-    def write(self) -> str:
-        lines = [
-            "EXTENDS Integers, Sequences, FiniteSets, TLC, Apalache",
-            f"VARIABLES {', '.join(self.variables)}",
-        ]
-        lines += [
-            "RECURSIVE Sum(_)",
-            r"Sum(U) == IF U = {} THEN 0 ELSE LET u == CHOOSE o \in U : TRUE IN u + Sum(U \ {u})",
-        ]
-        body = [
-            name + " == " + " /\\ ".join(f"({TYPES[v][column]})" for v in self.variables)
-            for name, column in (("Types", 1), ("Listed", 2))
-        ]
-        body += [f"{row} == {self.draw_condition(3)} \\/ {self.draw_condition(2)}" for row in ROWS[1:]]
-        body += [
-            f"{name} == {guard} /\\ {self.draw_action(self.variables)}"
-            for name, guard in (("Go", "TRUE"), ("Run", self.draw_condition(2)))
-        ]
-        body += ["Init == Listed /\\ P /\\ Q", "Next == Go \\/ Run", "Safe == Types /\\ P"]
-        for call, (plain, completed) in OPEN.items():
-            if call.partition("(")[0] + "(" in "".join(body):
-                lines.append(f"{call} == {plain}")
-                for name, (junk, order) in COMPLETIONS.items():
-                    lines.append(f"{name}{call} == {completed.replace('JUNK', junk).replace('ORDER', order)}")
-        return "\n".join(["---- MODULE Drawn ----", *lines, *body, "====", ""])
-
-
-class Comparison:
-    """Each method yields outcomes in words.  One that begins with WRONG shows a fault."""
-
-    def __init__(self, seed: int, folder: Path) -> None:
-        (folder / "Drawn.tla").write_text(RandomSpecification(seed).write(), encoding="utf-8")
-        self.system = system = default_system(load_module(folder / "Drawn.tla", known=KNOWN).main)
-        own = {symbol.name: definition for symbol, definition in system.own.items()}
-        self.terms: dict[str, Term] = {name: ref(d.symbol) for name, d in own.items() if not d.params}
-        self.fixed = FixedSystem.of(Instance(system, {}), self.terms.values(), Options())
-        listing = replace(system, init=self.terms["Listed"])
-        self.meanings = [Instance(listing, {}, in_order=True)]
-        for prefix in COMPLETIONS:
-            replaced = {
-                d.symbol: replace(own[prefix + n], symbol=d.symbol)
-                for n, d in own.items()
-                if prefix + n in own
-            }
-            self.meanings += [Instance(listing, {}, replaced, in_order=True)] if replaced else []
-
-    def list_broken(self, instance: Instance) -> set[tuple[str, int]]:
-        """The cells with a counterexample.  A state in which an expression has no value is skipped."""
-        broken = set()
-        for state in instance.initial():
-            with suppress(NotExplored):
-                false = [row for row in ROWS if not self.holds(instance, row, state)]
-                if false and self.holds(instance, "Init", state):
-                    broken |= {(row, 0) for row in false}
-            with suppress(NotExplored):
-                if all(self.holds(instance, row, state) for row in ROWS):
-                    for action, after in instance.steps(state):
-                        broken |= {(row, action + 1) for row in ROWS if not self.holds(instance, row, after)}
-        return broken
-
-    def holds(self, instance: Instance, name: str, state: Any) -> bool:
-        return bool(instance.call(instance.predicate(self.terms[name]), state))
-
-    def compare_cells(self) -> Iterator[str]:
-        formulas = [self.system.init, *(action.closed for action in self.system.actions)]
-        columns = tuple(ColumnTask(number, formula, ROWS) for number, formula in enumerate(formulas))
-        broken = [self.list_broken(instance) for instance in self.meanings]
-        for row, column, answer in decide_columns(
-            CellsTask(self.fixed, {r: self.terms[r] for r in ROWS}, columns)
-        ):
-            fails = [(row, column) in own for own in broken]
-            if answer.result is FiniteResult.HOLDS and any(fails):
-                yield f"WRONG: {row} holds in column {column}, but a listed state breaks it"
-            elif answer.result is FiniteResult.COUNTEREXAMPLE and not any(fails):
-                yield f"WRONG: no listed state breaks {row} in column {column}"
-            elif answer.result is not FiniteResult.COUNTEREXAMPLE and fails[0]:
-                yield f"cell: {answer.result.value}, with a counterexample outside"
-            else:
-                yield f"cell: {answer.result.value}"
-
-    def compare_depths(self) -> Iterator[str]:
-        *_, last = unroll(
-            UnrollTask(self.fixed, self.system.init, self.system.next, {"": self.terms["Safe"]}, DEPTH)
+def write_question(seed: int) -> tuple[str, tuple[str, ...]]:
+    """The text of a module, and its initial predicates."""
+    drawn = RandomSpecification(seed)
+    first, *others = drawn.variables
+    lines, relation, starts = [], "Go \\/ Run", ("Init",)
+    # ``write`` defines the partial operators only if its own formulas use them.
+    text, drawn.is_total = drawn.write(), True
+    if seed % 2:
+        lines += [f"{name}(n) == {drawn.draw_action([first], ('n',))}" for name in ("Take", "Keep")]
+        lines.append(r"Move == \E n \in 0..2 : Take(n) \/ Keep(n)")
+        then = f"Move /\\ {drawn.draw('B', 1, ('n',) * 9)} /\\ {drawn.draw_action(others, ('n',) * 9)}"
+        relation = (
+            f"\\E n \\in {{{drawn.random.randrange(3)}}} : IF {drawn.draw('B', 1)} THEN {then} ELSE Run"
         )
-        if not isinstance(last, DepthChecked | ShortestViolation):
-            yield f"search: {last.reason}"
-            return
-        instance = self.meanings[:2][-1]  # it has TLC's choices, and no errors where the result is clear
-        states = {state for state in instance.initial() if self.holds(instance, "Init", state)}
-        depth = 0
-        while depth <= DEPTH and all(self.holds(instance, "Safe", state) for state in states):
-            states, depth = {after for state in states for _, after in instance.steps(state)}, depth + 1
-        found = DEPTH + 1 if isinstance(last, DepthChecked) else len(last.states) - 1
-        yield "search: agrees" if found == depth else f"WRONG: a violation at depth {depth}, not {found}"
+    text = text.replace("Next == Go \\/ Run", "\n".join([*lines, f"Next == {relation}"]))
+    if seed % 3 == 0:
+        second = f"Init == Listed /\\ P\nSecond == Listed /\\ {drawn.draw_condition(2)}"
+        text = text.replace("Init == Listed /\\ P /\\ Q", second)
+        return text, (*starts, "Second")
+    return text, starts
 
 
-def check_seed(seed: int, folder: Path) -> list[str]:
-    comparison = Comparison(seed, folder)
-    return deeply(lambda: [*comparison.compare_cells(), *comparison.compare_depths()])
+def verify(*words: object) -> Any:
+    """The JSON document of a command."""
+    with redirect_stdout(io.StringIO()) as output, redirect_stderr(io.StringIO()):
+        run([*map(str, words), "--json", "--no-cache", "--jobs", "1"])
+    return json.loads(output.getvalue())
 
 
-@contextmanager
-def planted(fault: str) -> Iterator[None]:
-    function, right, wrong = FAULTS[fault]
-    source, before = textwrap.dedent(inspect.getsource(function)), function.__code__
-    if right not in source:
-        raise ValueError(f"the code for the fault has changed: {fault}")
-    names = dict(function.__globals__)
-    exec(source.replace(right, wrong), names)
-    function.__code__ = names[function.__name__].__code__
-    try:
-        yield
-    finally:
-        function.__code__ = before
+def compare_table(comparison: Comparison, file: Path, starts: tuple[str, ...]) -> Iterator[str]:
+    """The command splits Next in its own way, so all the steps of a row count together."""
+    invariants = (word for row in ROWS for word in ("--inv", row))
+    table = verify(
+        "inductive", file, *invariants, "--init", starts[-1], "--fixed-constants", "--max-states", 20
+    )
+    yield f"inductive: exit {table['exit']}" if table["exit"] in (0, 10, 11) else "WRONG: the command fails"
+    broken = deeply(lambda: [comparison.list_broken(one, starts) for one in comparison.meanings])
+    for row in ROWS if table["conjuncts"] else ():
+        parts = [part["cells"] for part in table["conjuncts"] if part["name"].partition("_")[0] == row]
+        for where, columns in (("the initial states", slice(1)), ("the steps", slice(1, None))):
+            statuses = {cell["status"] for cells in parts for cell in cells[columns]}
+            is_initial = columns.start is None
+            fails = any(name == row and (column == 0) == is_initial for own in broken for name, column in own)
+            if statuses == {"holds"} and fails:
+                yield f"WRONG: a row holds in {where}, but a listed state breaks it"
+            elif "counterexample" in statuses and not fails:
+                yield f"WRONG: a row has a counterexample in {where}, but no listed state breaks it"
 
 
-def exposes(seed: int, fault: str, folder: Path) -> bool:
-    with planted(fault):
-        return any(outcome.startswith("WRONG") for outcome in check_seed(seed, folder))
+def compare_search(comparison: Comparison, file: Path) -> str:
+    code = verify("check", file, "--symbolic", "--inv", "Safe", "--depth", DEPTH)["exit"]
+    if code == 11:
+        return "symbolic: exit 11"
+    expected = 10 if deeply(comparison.find_depth) <= DEPTH else 0
+    return f"symbolic: exit {code}" if code == expected else f"WRONG: --symbolic exits with {code}"
+
+
+def compare_constants(seed: int, folder: Path) -> str:
+    """A counter whose model has a larger constant than its ASSUME demands."""
+    pick = Random(seed).choice
+    allowed, file = pick(sorted(RANGES)), folder / "Counter.tla"
+    guard = pick(("x < K", "x = 0 \\/ x < K", "x < 3", "x + 1 < K", "x # K /\\ x < 4"))
+    lines = (
+        f"---- MODULE Counter ----\nEXTENDS Integers\nCONSTANT K\nASSUME K \\in {allowed}\nVARIABLE x",
+        f"Init == x = {pick(('0', '1', 'K - 1'))}",
+        f"Next == ({guard}) /\\ x' = {pick(('x + 1', 'x + K', 'K'))}",
+        f"Inv == x \\in Int /\\ {pick(('x <= K', 'x >= 0', 'x < 2 * K', 'x + K > 0'))}\n====\n",
+    )
+    file.write_text("\n".join(lines), encoding="utf-8")
+    file.with_suffix(".cfg").write_text("INIT Init NEXT Next CONSTANT K = 2 INVARIANT Inv", encoding="utf-8")
+    if (code := verify("inductive", file, "--max-states", 20)["exit"]) == 0:
+        system = default_system(load_module(file, known=KNOWN).main)
+        (goal,) = (ref(symbol) for symbol in system.own if symbol.name == "Inv")
+        for value in RANGES[allowed]:
+            if search_instance(goal, Instance(system, {system.constants[0]: value}), 20).trace:
+                return "WRONG: it is proved, but false for a constant that the ASSUME allows"
+    return f"constants: exit {code}"
+
+
+def ask_commands(seed: int, folder: Path) -> list[str]:
+    """The outcomes in words.  One that begins with WRONG shows a fault."""
+    text, starts = write_question(seed)
+    comparison, file = Comparison(text, folder), folder / "Drawn.tla"
+    outcomes = [*compare_table(comparison, file, starts), compare_search(comparison, file)]
+    return outcomes if seed % 4 else [*outcomes, compare_constants(seed, folder)]
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
-    parser.add_argument("--count", type=int, default=2_000)
+    parser.add_argument("--count", type=int, default=1_000)
     parser.add_argument("--first", type=int, default=0)
     parser.add_argument("--faults", action="store_true")
     flags = parser.parse_args()
@@ -297,7 +136,7 @@ def main() -> int:
             found = next((seed for seed in seeds if exposes(seed, fault, Path(name))), None)
             outcomes[f"WRONG: not found: {fault}" if found is None else f"seed {found} shows: {fault}"] += 1
         for seed in () if flags.faults else seeds:
-            for outcome in check_seed(seed, Path(name)):
+            for outcome in (*check_seed(seed, Path(name)), *ask_commands(seed, Path(name))):
                 outcomes[outcome] += 1
                 if outcome.startswith("WRONG") or outcome.endswith(("outside", "unknown")):
                     print(f"seed {seed}: {outcome}", flush=True)

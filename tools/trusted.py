@@ -87,6 +87,20 @@ ALONE = (
     "check.session.standing",
 )
 """Modules that read solvers' answers, store verdicts or combine them.  Their other imports only report."""
+FOR_HOLDS = (
+    "models/evaluate/*",
+    "models/systems/actions",
+    "encodings/finite/*",
+    "solvers/circuits",
+    "solvers/sat",
+    "solvers/incremental",
+    "induction/finite/*",
+    "induction/premises/free_choices",
+    *(f"induction/table/{name}" for name in ("columns", "conjuncts", "fixed_cells", "run", "start")),
+)
+"""What the result *holds* rests on besides the language, as patterns of files."""
+NOT_FOR_HOLDS = ("definedness", "draw", "errors", "last_check", "state_pair", "unroll")
+"""The files in those folders that only test the result, or serve other commands."""
 
 
 def trusted() -> list[Path]:
@@ -98,6 +112,13 @@ def trusted() -> list[Path]:
         found += graph.find_modules_directly_imported_by(module) - skipped - set(found)
     modules = (m.removeprefix("tlaverify.").replace(".", "/") for m in (*found, *ALONE))
     return sorted({_file(module) for module in modules}, key=lambda file: (_folder(file), file.name))
+
+
+def trusted_for_holds() -> list[Path]:
+    """The further files on which *holds* rests, sorted."""
+    files = {file for pattern in FOR_HOLDS for file in ROOT.glob(f"*/tlaverify/{pattern}.py")}
+    further = (file for file in files.difference(trusted()) if file.stem not in NOT_FOR_HOLDS)
+    return sorted(further, key=lambda file: (_folder(file), file.name))
 
 
 def returned_by_wording() -> set[str]:
@@ -123,9 +144,14 @@ def _folder(file: Path) -> str:
     return "/".join(file.relative_to(ROOT).parts[2:-1]) + "/"
 
 
-def listing() -> str:
-    """Each folder with its trusted files and their numbers of lines, and the total."""
-    lines = {file: len(file.read_text(encoding="utf-8").splitlines()) for file in trusted()}
+def listings() -> list[str]:
+    """The lists of the document, in its order."""
+    return [_list_files(trusted()), _list_files(trusted_for_holds())]
+
+
+def _list_files(listed: list[Path]) -> str:
+    """Each folder with its files and their numbers of lines, and the total."""
+    lines = {file: len(file.read_text(encoding="utf-8").splitlines()) for file in listed}
     out = []
     for folder, group in groupby(lines, _folder):
         files = list(group)
@@ -137,4 +163,5 @@ def listing() -> str:
 
 if __name__ == "__main__":
     text = DOCUMENT.read_text(encoding="utf-8")
-    DOCUMENT.write_text(BLOCK.sub(lambda _: listing(), text), encoding="utf-8")
+    blocks = iter(listings())
+    DOCUMENT.write_text(BLOCK.sub(lambda _: next(blocks), text), encoding="utf-8")

@@ -5,12 +5,19 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from random_inductive import FAULTS, check_seed, exposes
+from random_circuits import FAULTS, check_seed, exposes
+from random_inductive import ask_commands
 
 
 @pytest.mark.parametrize("seed", range(60))
 def test_cells_and_depths_agree_with_listing_all_states(seed: int, tmp_path: Path) -> None:
     assert not [outcome for outcome in check_seed(seed, tmp_path) if outcome.startswith("WRONG")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(16))
+def test_the_commands_agree_with_listing_all_states(seed: int, tmp_path: Path) -> None:
+    assert not [outcome for outcome in ask_commands(seed, tmp_path) if outcome.startswith("WRONG")]
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Check an inductive invariant.  Nothing here is trusted: the final proof is checked and certified (ADR 037).
+"""Check an inductive invariant.  A proof is checked and certified (ADR 037), so only *holds* trusts this code.
 
 Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports only those listed before it:
 
@@ -8,6 +8,7 @@ Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports onl
     premises  type invariants and assumptions about the constants
     graph     the conjuncts and cells of a model, their prover and their writer
     question  what the user asks about, and the check that a proof answers it
+    finite    circuits for fixed constants, and the last check of their answers (ADR 090)
     table     ``verify inductive``: the ladder, and a table of conjuncts and actions (ADR 045)
     symbolic  ``verify check --symbolic``: bounded model checking (ADR 099)
 """

@@ -129,7 +129,7 @@ class SymbolicExploration(Exploration):
         name, longest = self.model.name, None if self._reached is None else self._reached.longest
         if (
             DEADLOCK not in self._checks
-            and self.model.record.deadlock is not False
+            and not self.model.configuration.allows_deadlock
             and not finite.constraints
         ):
             steps = longest if longest is not None else test.find_deadlock()

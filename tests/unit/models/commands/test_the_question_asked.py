@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from random_inductive import planted
+from random_circuits import CAPTURE, planted
 
 Folder = Any
 CASES = Path(__file__).parents[3] / "data" / "asked"
@@ -99,7 +99,7 @@ def test_a_moved_assume_is_no_change(folder: Folder) -> None:
 @pytest.mark.parametrize("flags", [f"--inv Logged {FIXED}", "--inv Counted"])
 def test_the_last_check_alone_rejects_a_captured_parameter(folder: Folder, flags: str) -> None:
     copy("captured-parameter")
-    with planted("splitting Next captures a parameter"):
+    with planted(CAPTURE):
         assert folder.verify(f"inductive Token.tla {flags}") == 10, folder.output
     assert "CTI" not in folder.output
 
@@ -107,14 +107,14 @@ def test_the_last_check_alone_rejects_a_captured_parameter(folder: Folder, flags
 def test_the_last_check_also_steps_from_unreachable_states(folder: Folder) -> None:
     copy("captured-parameter")
     folder.edit("Token.tla", "Take(n) == ", "Take(n) == holder = 2 /\\ ")
-    with planted("splitting Next captures a parameter"):
+    with planted(CAPTURE):
         assert folder.verify(f"inductive Token.tla --inv Logged {FIXED}") == 11, folder.output
     assert "the step from holder = 2, log = 2 to holder = 1, log = 2 breaks" in folder.output
 
 
 def test_the_replay_on_next_alone_rejects_a_step_of_a_wrong_column(folder: Folder) -> None:
     copy("captured-parameter")
-    with planted("splitting Next captures a parameter"):
+    with planted(CAPTURE):
         assert folder.verify(f"inductive Token.tla --next NextOfOne --inv First {FIXED}") == 11, folder.output
 
 

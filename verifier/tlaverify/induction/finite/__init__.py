@@ -4,6 +4,8 @@
 ``states``    an unknown state that satisfies the invariant.
 ``models``    the search for a small model of a circuit that the evaluator confirms.
 ``cells``     whether an action preserves a conjunct.
+``holds``     the only function that creates that result.
+``last_check``  the model checker's test of an answer that passes, with states from ``draw``.
 ``errors``    whether the proved invariants exclude evaluation errors.
 ``unroll``    bounded model checking.
 """

@@ -9,6 +9,7 @@ from itertools import chain
 from textwrap import shorten
 from typing import Final
 
+from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.encodings.finite.ground import Limits, Precision
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.problem.counting import list_counted_sets
@@ -85,6 +86,13 @@ class FixedConstants:
     def is_given(self) -> bool:
         """Whether the user has chosen the values."""
         return self.is_complete or bool(self.model)
+
+    def record(self) -> list[QuestionPart]:
+        """Each choice of the constants, for the record of the question."""
+        if self.unknowns:  # only the assumptions say which values they have
+            return [QuestionPart("constants", self.describe(), origin="--cinit")]
+        choices = (sorted(f"{c.name} = {to_text(v)}" for c, v in i.constants.items()) for i in self.instances)
+        return [QuestionPart("constants", ", ".join(values) or "the module as written") for values in choices]
 
     def describe(self) -> str:
         """``N = 3, Op = {x, y}``; empty if the module has no constants."""

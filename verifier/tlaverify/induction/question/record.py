@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.check.ledger.models import list_settings
-from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.question.assertions import calls_assert
 from tlaverify.induction.question.subject import Subject
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.values import to_text
 from tlaverify.models.systems.system import TransitionSystem
 
 
@@ -22,13 +20,13 @@ def record_question(
     system: TransitionSystem,
     invariants: Sequence[tuple[str, Term]],
     assumptions: Mapping[Term, str],
-    constants: FixedConstants | None = None,
+    constants: Sequence[QuestionPart] | None = None,
 ) -> tuple[QuestionPart, ...]:
     """The parts of the question, in an order that depends only on them.
 
     system       the subject's, with the definitions that the lemmas and the assumptions need.
     assumptions  those on which the answer rests, each with its origin.
-    constants    None if the question is about all constants that the assumptions allow.
+    constants    their choices; None if the question is about all constants that the assumptions allow.
     """
 
     def digest(formula: Term) -> str:
@@ -46,7 +44,7 @@ def record_question(
     if calls_assert(system):
         parts.append(QuestionPart("assertions", ""))
     if constants is not None:
-        parts += _list_choices(constants)
+        parts += constants
         parts += (
             QuestionPart("bound", v.name, f"Gen({write(n)}) {digest(n)}") for v, n in subject.bounds.items()
         )
@@ -55,12 +53,3 @@ def record_question(
         settings = (s for s in list_settings(subject.model) if s.setting.endswith(("<-", "(...)")))
         parts += (QuestionPart("replacement", s.setting.split()[1], s.value) for s in settings)
     return tuple(sorted(set(parts)))
-
-
-def _list_choices(constants: FixedConstants) -> Iterator[QuestionPart]:
-    if constants.unknowns:  # only the assumptions say which values they have
-        yield QuestionPart("constants", constants.describe(), origin="--cinit")
-        return
-    for instance in constants.instances:
-        values = sorted(f"{symbol.name} = {to_text(value)}" for symbol, value in instance.constants.items())
-        yield QuestionPart("constants", ", ".join(values) or "the module as written")

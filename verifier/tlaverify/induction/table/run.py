@@ -360,7 +360,7 @@ class _Run:
         origins = {
             f.hypothesis.statement: added.get(f.hypothesis.name, "ASSUME") for f in self._system.assumptions
         }
-        constants = self._fixed.decider.constants if self._options.fixed_constants else None
+        constants = self._fixed.decider.constants.record() if self._options.fixed_constants else None
         assumptions = {formula: origins[formula] for formula in assumed}
         return record_question(self._context.subject, self._system, self._given, assumptions, constants)
 

@@ -59,6 +59,7 @@ def apply_record(configuration: Configuration, record: ModelRecord, module: Modu
         others=sections,
         listed=(*configuration.named("invariants"), *configuration.named("properties")),
         environment=environment,
+        allows_deadlock=record.deadlock is False or configuration.named("check_deadlock") == ("FALSE",),
         data_folders=(*record.data, *record.writable),
     )
 

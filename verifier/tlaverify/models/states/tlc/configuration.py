@@ -68,6 +68,7 @@ class Configuration:
     lines     the line on which each constant gets its value, for messages.
     places    where each name of the other sections stands, for messages.
     listed    the invariants and properties, including those that the record does not select.
+    allows_deadlock  whether the user has switched that check off, rather than not selected it.
     environment, data_folders  those of the model's record (``ModelRecord``).
     """
 
@@ -81,6 +82,7 @@ class Configuration:
     environment: Mapping[str, str] = field(default_factory=dict)
     data_folders: tuple[Path, ...] = ()
     listed: tuple[str, ...] = ()
+    allows_deadlock: bool = False
 
     def named(self, section: str) -> tuple[str, ...]:
         """The names listed in a section such as ``invariants``."""
