@@ -1,4 +1,4 @@
-"""Check an inductive invariant.  A proof is checked and certified (ADR 037), so only *holds* trusts this code.
+"""Check an inductive invariant.  A proof is checked and certified (ADR 037); only *holds* trusts this code.
 
 Begin with ``check_candidate`` in ``table/run.py``.  Each subpackage imports only those listed before it:
 
