@@ -93,11 +93,12 @@ def selected_records(
             )
         return {texts[0]: [replace(flags, module=Path(modules[0]))]} if texts else {"": [flags]}
     found = selected_models(texts, folders, skipped)
-    for text in (text for text in texts if text.endswith(".tla") and flags.names_steps and flags.selected):
+    for text in texts if flags.names_steps and flags.selected else ():
         # The flags say what to check, so no other file may change that because its name is similar.
-        named = [*map(Path, expand_pattern(text))]
-        own = [config for module in named for config in own_configurations(module) or [module]]
-        found[text] = [config for config in own if config in found[text] or config in named]
+        named = [*map(Path, named_modules([text], folders))]
+        if named and not any(path.is_dir() for path in named):
+            own = [config for module in named for config in own_configurations(module) or [module]]
+            found[text] = [config for config in own if config in found[text] or config in named]
     if flags != NO_OVERRIDES and len(texts) == 1 and texts[0].endswith(".tla") and not found[texts[0]]:
         files = expand_pattern(texts[0])
         if not configurations(files, folders, ()):  # the flags alone describe the model

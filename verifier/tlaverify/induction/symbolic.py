@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tlaverify.encodings.finite.environment import TermDependencies
-from tlaverify.induction.finite.last_check import LastCheck, make_trace
+from tlaverify.induction.finite.last_check import UNTESTED, LastCheck, make_trace
 from tlaverify.induction.finite.problem import AS_IN_TLC, FixedSystem, list_tlc_operators
 from tlaverify.induction.finite.unroll import DepthChecked, ShortestViolation, UnrollEvent, UnrollTask, unroll
 from tlaverify.induction.premises.free_choices import HOISTING_HINT, hoist_free_choices
@@ -125,6 +125,8 @@ class SymbolicExploration(Exploration):
         for name, trace in traces.items():
             if len(trace.actions) <= self._depth:
                 self._report_violation(name, Violation(trace, shortest=False))
+        if not test.has_tested:
+            self._warn(UNTESTED, "verify check without --symbolic shows why", "note")
 
         name, longest = self.model.name, None if self._reached is None else self._reached.longest
         if (

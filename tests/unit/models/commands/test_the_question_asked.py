@@ -50,6 +50,7 @@ def copy(case: str) -> None:
         ("assert-without-model", f"inductive Stock.tla --inv Inv {FIXED}", 10, "oversold"),
         ("assert-without-model", "infer Stock.tla -p Inv", 10, "oversold"),
         ("other-config", "check Heater.tla --symbolic --init Init --next Next --inv Inv", 10, "heat' = 6"),
+        ("other-config", "check Heater --init Init --next Next --inv Inv", 10, "heat' = 6"),
         ("other-config", f"inductive Heater.tla --init Init --next Next --inv Inv {FIXED}", 10, "heat' = 6"),
         (
             "deadlock",
@@ -151,6 +152,82 @@ def test_a_named_specification_keeps_its_own_start(folder: Folder) -> None:
     assert "Init is not checked" in folder.output
     Path("tlaverify.toml").write_text('[[inductive]]\nmodule="M.tla"\ninvariants=["Inv"]\nspec="Late"\n')
     assert folder.verify("all") == 0, folder.output
+
+
+@pytest.mark.parametrize(("first", "code"), [(9, 10), (0, 0)])
+def test_init_is_checked_behind_a_wrapped_next(folder: Folder, first: int, code: int) -> None:
+    text = rf"""VARIABLE x
+Init == x = {first}
+Next == x < 3 /\ x' = x + 1
+Spec == Init /\ [][Next]_x
+Inv == x \in 0..9 /\ x <= 3
+Wider == Next \/ x' = 0
+Step == x \in 0..3 /\ [][Wider]_x"""
+    folder.module("M", text)
+    Path("M.cfg").write_text("SPECIFICATION Step INVARIANT Inv")
+    assert folder.verify("inductive M.tla") == code, folder.output
+
+
+@pytest.mark.parametrize(("first", "code"), [(9, 10), (0, 0)])
+def test_init_is_checked_with_a_history_variable(folder: Folder, first: int, code: int) -> None:
+    folder.module("Base", f"VARIABLE x\nInit == x = {first}\nNext == x < 3 /\\ x' = x + 1")
+    text = r"""EXTENDS Base
+VARIABLE old
+Inv == x \in 0..3 /\ old \in 0..x
+Start == x \in 0..3 /\ old = x
+Step == Next /\ old' = x"""
+    Path("MC.tla").write_text(f"---- MODULE MC ----\n{text}\n====\n")
+    assert folder.verify("inductive MC.tla --init Start --next Step --inv Inv") == code, folder.output
+
+
+def test_the_last_check_walks_beyond_a_bound(folder: Folder) -> None:
+    text = r"""EXTENDS Integers, Sequences, Apalache
+VARIABLE
+  \* @type: Seq(Int);
+  q
+TypeOK == q \in Seq(Nat) /\ \A i \in DOMAIN q : q[i] < 10
+Init == q = <<>>
+Loaded == q = Gen(1) /\ TypeOK
+Next == \E v \in 0..4 : q' = Append(q, IF Len(q) < 6 THEN v ELSE 9)
+Inv == \A i \in DOMAIN q : i > 1 => q[i] < 5"""
+    Path("M.tla").write_text(f"---- MODULE M ----\n{text}\n====\n")
+    assert folder.verify(f"inductive M.tla --init Loaded --next Next -p TypeOK -p Inv {FIXED}") == 10
+
+
+@pytest.mark.parametrize(
+    ("step", "more", "code", "words"),
+    [
+        ("TRUE", r'Assert(x < 2, "many") \/ TRUE', 10, "an Assert fails"),
+        ('Assert(x < 50, "many")', "TRUE", 0, "; the calls of Assert are not proved ("),
+    ],
+)
+def test_each_assert_counts(folder: Folder, step: str, more: str, code: int, words: str) -> None:
+    text = rf"""EXTENDS Integers, TLC
+CONSTANT N
+ASSUME N \in Nat /\ N > 1
+VARIABLE x
+Init == x = 0
+Next == x < N /\ x' = x + 1 /\ {step}
+Inv == x \in 0..N /\ ({more})"""
+    Path("M.tla").write_text(f"---- MODULE M ----\n{text}\n====\n")
+    assert folder.verify("inductive M.tla --inv Inv") == code, folder.output
+    assert words in folder.output
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        r"Idle == \E a, b, c, d \in 1..40 : a + b + c + d = 1000 /\ x' = x",
+        "AXIOM \\A n \\in Nat : n * n >= n\nIdle == x' = x",
+        r"Idle == \E a, b : <<a, b>> \in Nat \X Nat /\ a \in 0..2 /\ b \in 0..1 /\ x' = a + b",
+    ],
+    ids=["a costly action", "an axiom without a value", "an infinite set of tuples"],
+)
+def test_the_replay_keeps_a_real_counterexample(folder: Folder, text: str) -> None:
+    rest = "Init == x = 0\nBad == x = 2 /\\ x' = 7\nNext == Idle \\/ Bad\nInv == x \\in 0..3"
+    folder.module("M", f"VARIABLE x\n{text}\n{rest}")
+    assert folder.verify(f"inductive M.tla --inv Inv {FIXED}") == 10, folder.output
+    assert "Bad breaks Inv" in folder.output and "cannot compute" not in folder.output
 
 
 def test_some_behaviour_ends_in_a_deadlock(folder: Folder) -> None:

@@ -21,9 +21,11 @@ from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.models import evaluate_claim
 from tlaverify.induction.finite.problem import FixedSystem, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
-from tlaverify.kernel.term import Symbol, Term, builtin
+from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.schedule.calls import CallFailure, WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
 
@@ -214,18 +216,32 @@ def replay_on_text(
 
     The searches see only a column, which is our reading of a part of Next.
 
-    trusts_constants  whether an assumption only must not be false.
+    trusts_constants  whether an assumption only must not be false.  So it is if it has no constant.
     """
     for formula in system.assumed:
         value = truth(rename(formula), meaning)
-        if value is False or (value is not True and not trusts_constants):
+        is_about_values = not set(system.constants).isdisjoint(symbols_under([formula], system.definitions))
+        if value is False or (value is not True and is_about_values and not trusts_constants):
             return "it fails, but these constants may not satisfy the assumptions"
-    # With the stuttering step first, the evaluator need not try every action for it.
-    step = builtin("\\/", builtin("UNCHANGED", system.subscript), system.next)
-    whole = system.init if key.column == INIT else step
-    if evaluate_claim(rename(whole), meaning) is not True:
+    if key.column == INIT:
+        whole, cases = system.init, [system.init]
+    else:
+        # Each disjunct has its own budget, so that a costly action cannot hide the step of another.
+        column = [action.closed for action in system.actions[key.column - 1 : key.column]]
+        used = set(symbols_under(column, system.own))
+        whole, cases = system.next, _list_disjuncts(system.next, system)
+        cases.sort(key=lambda case: not used.issubset(symbols_under([case], system.own)))
+        cases.insert(0, builtin("UNCHANGED", system.subscript))
+    if not any(evaluate_claim(rename(case), meaning) is True for case in cases):
         return f"it fails, but the evaluator cannot confirm that {show_briefly(whole)} allows this"
     return ""
+
+
+def _list_disjuncts(formula: Term, system: TransitionSystem) -> list[Term]:
+    head = unfold_head(formula, system.own)
+    if not is_builtin(head, "\\/"):
+        return [formula]
+    return [case for part in head.args for case in _list_disjuncts(part, system)]
 
 
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:

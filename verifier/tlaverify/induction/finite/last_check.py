@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice, pairwise
+from random import Random
 from typing import Final
 
 from tlaverify.induction.finite.draw import DrawnState, DrawTask, draw_states
@@ -35,7 +36,10 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 _DRAWN_STATES: Final = 30
 _DRAWN_CONSTANTS: Final = 3
 """The model checker compiles the specification again for each choice of the constants."""
-_EXPLORED_STATES: Final = 200
+_EXPLORED_STATES: Final = 150
+_WALKS: Final = 2
+_WALK_STEPS: Final = 25
+"""Breadth-first search stays near the initial states, where no bound is exceeded yet."""
 _SUCCESSORS: Final = 10
 _ITERATIONS: Final = 2_000
 """The work of generated code for one drawn state.  With these limits, most tests take 0.1 s."""
@@ -44,13 +48,13 @@ _SLOW_TRIES: Final = 2
 _ARGUMENT_ITERATIONS: Final = 2_000
 """A step of a trace is shown without its arguments if they take longer to find."""
 _NO_VALUE: Final = (NotExplored, OutOfSteps, RecursionError)
+UNTESTED: Final = (
+    "the model checker could not test this answer in any step, so it rests on the circuits alone"
+)
 
 
 class LastCheck:
-    """The test for one choice of constants.  The methods raise KeyboardInterrupt.
-
-    tested  how often a formula about the state had a value.
-    """
+    """The test for one choice of constants.  The methods raise KeyboardInterrupt."""
 
     def __init__(
         self, system: TransitionSystem, instance: Instance, fixed: FixedSystem, pool: WorkerPool
@@ -66,7 +70,12 @@ class LastCheck:
         self._instance.work.is_bounded = True
         self._reached: Reached | None = None
         self._failures: Final = Counter[Term]()
-        self.tested = 0
+        self._has_value = self._has_stepped = False
+
+    @property
+    def has_tested(self) -> bool:
+        """Whether the model checker has taken a step, and has evaluated a formula about the state."""
+        return self._has_value and self._has_stepped
 
     def find_violations(
         self,
@@ -88,6 +97,10 @@ class LastCheck:
                     violating[name] = state
             return len(violating) == len(tests)
 
+        def allows(*step: Row) -> bool:
+            self._has_stepped = True
+            return allow(*step) is True
+
         starts = self._list_initial_states()
         with suppress(*_NO_VALUE):
             self._reached = explore(
@@ -95,17 +108,46 @@ class LastCheck:
                 _EXPLORED_STATES,
                 lambda s: keep(s) is True,
                 visit,
-                lambda *step: allow(*step) is True,
+                allows,
                 starts=starts,
                 answers=_DRAWN_STATES,
             )
-        traces = {}
-        if (reached := self._reached) is not None:
-            for name, last in violating.items():
-                path = reached.path_to(reached.states.index(last))
-                states = [self._name_values(reached.states[number]) for number in path]
-                traces[name] = make_trace(self._with_actions, self._fixed, invariants[name], states)
-        return traces
+        if (reached := self._reached) is None:
+            return {}
+
+        def list_path(number: int) -> list[Row]:
+            return [reached.states[earlier] for earlier in reached.path_to(number)]
+
+        paths = {name: list_path(reached.states.index(last)) for name, last in violating.items()}
+        for seed in range(_WALKS if len(reached.states) == _EXPLORED_STATES and not paths else 0):
+            path = list_path(len(reached.states) - 1 - seed)
+            for state in self._walk(path[-1], Random(seed)):
+                if not allows(path[-1], state) or keep(state) is not True:
+                    break
+                path.append(state)
+                visit(state)
+                paths = {name: [*path] for name in violating} | paths
+        return {
+            name: make_trace(
+                self._with_actions, self._fixed, invariants[name], [*map(self._name_values, path)]
+            )
+            for name, path in paths.items()
+        }
+
+    def _walk(self, state: Row, random: Random) -> Iterator[Row]:
+        for _ in range(_WALK_STEPS):
+            if not (successors := [after for after in self._list_successors(state) if after != state]):
+                return
+            yield (state := random.choice(successors))
+
+    def _list_successors(self, state: Row) -> list[Row]:
+        """The first few."""
+        found: list[Row] = []
+        with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS, answers=1):
+            for after in islice(self._instance.successors(state), _SUCCESSORS):
+                found.append(after)
+        self._has_stepped |= bool(found)
+        return found
 
     def find_deadlock(self) -> int | None:
         """The number of steps to the first explored state that has no successor; None if there is none."""
@@ -122,10 +164,9 @@ class LastCheck:
         """A step from a drawn state of ``assumed`` to one in which the invariant is false."""
         holds = self._compile(invariant)
         for drawn in _draw(DrawTask(self._fixed, assumed, False, _DRAWN_STATES), self._pool):
-            with suppress(*_NO_VALUE), self._instance.allowing(_ITERATIONS, answers=1):
-                for after in islice(self._instance.successors(self._as_row(drawn)), _SUCCESSORS):
-                    if holds(after) is False and self._is_real(drawn, assumed):
-                        return drawn.state, self._name_values(after)
+            for after in self._list_successors(self._as_row(drawn)):
+                if holds(after) is False and self._is_real(drawn, assumed):
+                    return drawn.state, self._name_values(after)
         return None
 
     def _list_initial_states(self) -> list[Row]:
@@ -171,7 +212,7 @@ class LastCheck:
             return None
         except (NotExplored, RecursionError):
             return None
-        self.tested += bool(instance.reads(formula).now)
+        self._has_value |= bool(instance.reads(formula).now)
         return value
 
     def _is_real(self, drawn: DrawnState, formula: Term) -> bool:

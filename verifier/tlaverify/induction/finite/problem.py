@@ -13,9 +13,10 @@ from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import Ternary, TooLarge, or_undefined
 from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Num, Str, Symbol, Term
+from tlaverify.kernel.term import Apply, Kind, Lambda, Num, Str, Symbol, Term, is_builtin_of, ref
 from tlaverify.language.semantics.load import library_modules
 from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.values import ORDER, Order, Value
 from tlaverify.models.evaluate.work import OutOfFuel
@@ -23,6 +24,7 @@ from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.overrides.table import Effect, override_of
 from tlaverify.models.states.overrides.warnings import may_differ_from_definition
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.solvers.schedule.options import Options
 
 State = Mapping[Symbol, Value]
@@ -157,9 +159,23 @@ def list_tlc_operators(
         if (row := rows.get(call.op)) is None:
             continue
         has_effect = row.placeholder or row.effect not in (Effect.NONE, Effect.OUTPUT)
-        if has_effect or may_differ_from_definition(call, ignores_order=is_exact):
+        if (
+            has_effect
+            or may_differ_from_definition(call, ignores_order=is_exact)
+            or _may_have_ties(call, visible)
+        ):
             found.append(call.op.name)
     return found
+
+
+def _may_have_ties(call: Apply, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether it is a SortSeq that may rank different elements alike.  Its definition leaves ties open."""
+    if name_in_tlc(call.op) != ("TLC", "SortSeq"):
+        return False
+    if not isinstance(test := call.args[-1], Lambda):
+        return True
+    body = unfold_head(test.body, definitions)
+    return not (is_builtin_of(body, ("<", "<=", ">", ">=")) and {*body.args} == {*map(ref, test.params)})
 
 
 def show_briefly(term: Term) -> str:

@@ -6,22 +6,29 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.models.modelcheck.instances import SIZES, check_small_instances
 from tlaverify.models.modelcheck.model import symbols_under
-from tlaverify.models.modelcheck.results import ASSERTIONS, Finding, Status
+from tlaverify.models.modelcheck.results import ASSERTIONS, Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 
 
-def calls_assert(system: TransitionSystem) -> bool:
-    used = symbols_under([system.init, system.next], system.definitions)
+def calls_assert(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
+    return _mentions_assert([system.init, system.next, *invariants], system)
+
+
+def _mentions_assert(terms: Sequence[Term], system: TransitionSystem) -> bool:
+    used = symbols_under(terms, system.definitions)
     return any(name_in_tlc(symbol) == ("TLC", "Assert") for symbol in used)
 
 
-def sample_assertions(system: TransitionSystem, limit: int, instances: Sequence[Instance] = ()) -> Finding:
+def sample_assertions(
+    system: TransitionSystem, invariants: Sequence[Term], limit: int, instances: Sequence[Instance] = ()
+) -> Finding:
     """Look for a failed Assert in ``limit`` states of each instance, or else of small ones."""
     chosen = list(instances)
     for size in () if instances else (*SIZES, 1):
@@ -34,7 +41,10 @@ def sample_assertions(system: TransitionSystem, limit: int, instances: Sequence[
     ]
     for instance in like_tlc:
         instance.work.is_bounded = True
-    return check_small_instances(system, [ASSERTIONS], limit, like_tlc, only_given=True)[0]
+    # The model checker evaluates an invariant only as a check.
+    checks = [Check(CheckKind.INVARIANT, f"#{number}", formula) for number, formula in enumerate(invariants)]
+    checks = [check for check in checks if check.formula and _mentions_assert([check.formula], system)]
+    return check_small_instances(system, [ASSERTIONS, *checks], limit, like_tlc, only_given=True)[0]
 
 
 def note_sample(finding: Finding) -> Diagnostic:

@@ -41,7 +41,7 @@ def record_question(
         *(QuestionPart("invariant", name, digest(formula)) for name, formula in invariants),
         *(QuestionPart("assumption", write(f), digest(f), origin) for f, origin in assumptions.items()),
     ]
-    if calls_assert(system):
+    if calls_assert(system, [formula for _, formula in invariants]):
         parts.append(QuestionPart("assertions", ""))
     if constants is not None:
         parts += constants

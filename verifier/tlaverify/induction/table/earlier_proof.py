@@ -44,9 +44,7 @@ def find_lost_claim(earlier: str, new: InvarianceClaim) -> str:
 
 def require_same_assumptions(path: Path, earlier: str, new: str) -> None:
     """Raise UsageProblem if the new text of a finished proof assumes something that the earlier did not."""
-    if added := [
-        text for key, text in _read_assumptions(new).items() if key not in _read_assumptions(earlier)
-    ]:
+    if added := [text for text in _read_assumptions(new) if text not in _read_assumptions(earlier)]:
         message = f"{path} is not replaced: its proof does not assume {added[0]}, and the new one does"
         raise UsageProblem(
             message, "to accept that, state it as an ASSUME of the specification, or name another file"
@@ -56,7 +54,7 @@ def require_same_assumptions(path: Path, earlier: str, new: str) -> None:
 def find_lost_assumption(earlier: str, new: str, record: Sequence[QuestionPart]) -> str:
     """A flag with an assumption that only the earlier proof has; empty if the module states it by now."""
     assumed = {_squeeze(part.name) for part in record if part.kind == "assumption"}
-    if _read_assumptions(earlier).keys() <= assumed:
+    if assumed.issuperset(map(_squeeze, _read_assumptions(earlier))):
         return ""
     before, now = recipe_of(earlier), recipe_of(new)
     for flag in ("--assume", "--cinit"):
@@ -66,10 +64,9 @@ def find_lost_assumption(earlier: str, new: str, record: Sequence[QuestionPart])
     return ""
 
 
-def _read_assumptions(text: str) -> dict[str, str]:
-    """The formulas of a generated module's own ASSUMEs, by a key that ignores their layout."""
-    found = _ASSUMPTION.findall(text.partition("\n====")[0])
-    return {_squeeze(formula): " ".join(formula.split()) for formula in found}
+def _read_assumptions(text: str) -> list[str]:
+    """The formulas of a generated module's own ASSUMEs, each in one line."""
+    return [" ".join(formula.split()) for formula in _ASSUMPTION.findall(text.partition("\n====")[0])]
 
 
 def _squeeze(formula: str) -> str:

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.check.session.find_model import resources_of
 from tlaverify.induction.finite.decider import CellDecider
-from tlaverify.induction.finite.last_check import list_last_checks
+from tlaverify.induction.finite.last_check import UNTESTED, list_last_checks
 from tlaverify.induction.question.assertions import calls_assert, note_sample, sample_assertions
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.opening import open_exploration
@@ -91,15 +91,20 @@ def check_in_model(
     return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
 
 
-def check_assertions(decider: CellDecider, max_states: int) -> ModelOutcome:
+def check_assertions(
+    decider: CellDecider, given: Sequence[tuple[str, Term]], max_states: int
+) -> ModelOutcome:
     """Look for a failed Assert with the fixed constants of the question, or else with small ones."""
-    if not calls_assert(decider.system):
+    invariants = [formula for _, formula in given]
+    if not calls_assert(decider.system, invariants):
         return ModelOutcome()
     instances = decider.constants.instances if decider.is_decisive and not decider.constants.unknowns else ()
-    finding = sample_assertions(decider.system, max_states, instances)
+    finding = sample_assertions(decider.system, invariants, max_states, instances)
     if finding.status is Status.VIOLATED:
         return ModelOutcome((ModelAnswer(ASSERTIONS, finding),))
-    return ModelOutcome(warnings=(note_sample(finding),))
+    if decider.is_decisive and len(instances) == 1 and finding.coverage.complete:
+        return ModelOutcome()
+    return ModelOutcome(warnings=(note_sample(finding),), leaves_assertions=True)
 
 
 def check_last(
@@ -109,7 +114,7 @@ def check_last(
 
     Returns the invariants that are false, and an objection if some other step breaks the candidate.
     """
-    invariants, coverage, tested = dict(given), Coverage(decider.constants.model), 0
+    invariants, coverage, tested = dict(given), Coverage(decider.constants.model), False
     types = [conjunct.formula for conjunct in candidate.conjuncts if conjunct.name == candidate.added]
     typed = conjunction([*types, candidate.formula])
     for instance, fixed in zip(decider.constants.instances, decider.fix_systems({"": typed}), strict=True):
@@ -124,9 +129,8 @@ def check_last(
                 before, after = (", ".join(f"{v.name} = {to_text(x)}" for v, x in s.items()) for s in step)
                 found = f"the step from {before} to {after} breaks the invariant"
                 return ModelOutcome(), f"the cells hold, but for the model checker {found}"
-            tested += test.tested
-    message = "the model checker could not test this answer in any state, so it rests on the circuits alone"
-    return ModelOutcome(warnings=() if tested else (Diagnostic("weak-check", message, severity="note"),)), ""
+            tested |= test.has_tested
+    return ModelOutcome(warnings=() if tested else (Diagnostic("weak-check", UNTESTED, severity="note"),)), ""
 
 
 def _describe_failure(answer: ModelAnswer) -> str:

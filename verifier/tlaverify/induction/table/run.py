@@ -289,7 +289,7 @@ class _Run:
         states = self._options.max_states
         self._warnings += self._in_model.warnings
         if self._options.fixed_constants or self._context.subject.model is None:
-            self._in_model = check_assertions(self._fixed.decider, states or _SEARCHED_STATES)
+            self._in_model = check_assertions(self._fixed.decider, self._given, states or _SEARCHED_STATES)
         elif self._is_answered:
             self._in_model = check_in_model(self._context, self._given, self._list_assumed(), states)
         else:

@@ -15,11 +15,23 @@ from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical
-from tlaverify.kernel.term import Apply, Bind, Binder, Level, Symbol, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.readings import name_in_tlc
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.models.modelcheck.model import own_spec
+from tlaverify.models.modelcheck.model import own_spec, symbols_under
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
@@ -38,9 +50,13 @@ def with_own_init(subject: Subject, invariants: Sequence[Term]) -> Subject:
     own = _find_own_init(system)
     if own is None or unfold_head(own, system.own) == unfold_head(system.init, system.own):
         return subject
+    if added := _list_added_parts(system, own):
+        own = conjunction([own, *added])
+        if _list_parts(own, system) == _list_parts(system.init, system):
+            return subject
     initial, candidate = (_list_parts(formula, system) for formula in (system.init, conjunction(invariants)))
     restates = bool(candidate) and candidate <= initial
-    if not restates and (subject.is_named or _is_other_system(subject, own)):
+    if not restates and (subject.is_named or _has_other_actions(subject)):
         message = f"the table starts from {show(system.init)}, so {show(own)} is not checked"
         return _with_note(subject, message)
     # The configured states need no check only if they satisfy the invariants by their very text.
@@ -64,16 +80,31 @@ def _with_note(subject: Subject, message: str, *hints: str) -> Subject:
     return replace(subject, warnings=(*subject.warnings, note))
 
 
-def _is_other_system(subject: Subject, own: Term) -> bool:
-    """Whether Init belongs to other steps than the configuration's SPECIFICATION, or to fewer variables."""
-    system, model = subject.system, subject.model
-    if set(variables_in(own, system.definitions)) < set(variables_in(system.init, system.definitions)):
-        homes = {variable.scope for variable in variables_in(system.init, system.definitions)}
-        if len(homes) > 1:  # a module that extends the specification has added variables
-            return True
-    spec = own_spec(system.module)
-    is_specified = model is not None and bool(model.configuration.named("specification"))
-    return is_specified and spec is not None and spec.next != system.next
+def _list_added_parts(system: TransitionSystem, own: Term) -> list[Term]:
+    """What the configured predicate says about the variables that Init lacks, such as history variables.
+
+    No part is included that could exclude a state of Init.
+    """
+    known = set(variables_in(own, system.definitions))
+    found = []
+    for part in all_conjuncts(system.init, system.own):
+        head = unfold_head(part, system.own)
+        about = head.args[0] if is_builtin(head, "=") and head.args[0] in map(ref, system.variables) else head
+        if (variables := variables_in(about, system.definitions)) and known.isdisjoint(variables):
+            found.append(part)
+    return found
+
+
+def _has_other_actions(subject: Subject) -> bool:
+    """Whether the configuration's SPECIFICATION shares no action with the module's own ``Spec``."""
+    system, model, spec = subject.system, subject.model, own_spec(subject.system.module)
+    if model is None or spec is None or not model.configuration.named("specification"):
+        return False
+    shared = set(symbols_under([spec.next], system.own)).intersection(
+        symbols_under([system.next], system.own)
+    )
+    levels = {level_of(system.own[s].body, system.definitions) for s in shared if s in system.own}
+    return spec.next != system.next and Level.ACTION not in levels
 
 
 def _restates_one(system: TransitionSystem, invariants: Sequence[Term]) -> bool:

@@ -110,12 +110,14 @@ class ModelOutcome:
     failure   why the model cannot be checked.
     extent    the states in which the candidate is true, such as ``all 12 states``, if no proof covers them.
     replaced  the definitions under the specification and the candidate that the model replaces.
+    leaves_assertions  whether a call of Assert may fail in a state that was not explored.
     """
 
     violated: tuple[ModelAnswer, ...] = ()
     failure: str = ""
     extent: str = ""
     replaced: tuple[str, ...] = ()
+    leaves_assertions: bool = False
     warnings: tuple[Diagnostic, ...] = ()
 
 

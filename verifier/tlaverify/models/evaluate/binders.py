@@ -96,11 +96,12 @@ def membership_guards(term: Bind) -> dict[Symbol, Term]:
             return {}
         body = body.args[0]
     found: dict[Symbol, Term] = {}
-    for part in conjuncts(body):
-        if is_builtin(part, "\\in") and not part.args[1].free & own:
-            for symbol, domain in _match_pattern(*part.args):
-                if symbol in own:
-                    found.setdefault(symbol, domain)
+    guards = [part for part in conjuncts(body) if is_builtin(part, "\\in") and not part.args[1].free & own]
+    # A set for the variable itself is more often finite than one for a tuple.
+    for guard in sorted(guards, key=lambda guard: is_builtin(guard.args[0], "<<>>")):
+        for symbol, domain in _match_pattern(*guard.args):
+            if symbol in own:
+                found.setdefault(symbol, domain)
     return found
 
 

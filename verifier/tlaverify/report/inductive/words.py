@@ -65,6 +65,8 @@ def summary(table: InductionTable) -> str:
         Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
+    if table.is_answered and table.in_model.leaves_assertions:
+        conclusion += "; the calls of Assert are not proved"
     return f"{conclusion} ({_count_cells(table)})"
 
 

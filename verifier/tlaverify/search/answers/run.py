@@ -274,7 +274,7 @@ class _Session:
             self._finish_exploration(self._exploration, get_seconds_spent() - began)
         for check in self._checks:
             self._check_small(check)
-        if self._exploration is None and calls_assert(self._subject.system):
+        if self._exploration is None:
             self._test_assertions()
         if self._proofs:
             self._check_vacuity()
@@ -670,8 +670,11 @@ class _Session:
 
     def _test_assertions(self) -> None:
         """Without a model, look for a failed Assert in small instances."""
+        invariants = [c.formula for c in self._checks if c.kind is CheckKind.INVARIANT and c.formula]
+        if not calls_assert(self._subject.system, invariants):
+            return
         limit = min(_STATES_BEFORE_PROOFS, self._max_states)
-        finding = sample_assertions(self._search.context.get_system(), limit)
+        finding = sample_assertions(self._search.context.get_system(), invariants, limit)
         if finding.status is Status.VIOLATED:
             self._vacuity[ASSERTIONS] = finding
             self._listener.violated(CheckAnswer(ASSERTIONS, finding))

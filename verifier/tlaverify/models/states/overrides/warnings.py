@@ -58,11 +58,6 @@ def may_differ_from_definition(call: Apply, ignores_order: bool) -> bool:
 
     ignores_order  whether it does not count that TLC has its own order for the elements of a fold.
     """
-    if name_in_tlc(call.op) == ("TLC", "SortSeq"):  # the definition does not say where ties go
-        test = call.args[-1]
-        if isinstance(test, Lambda) and is_builtin_of(test.body, ("<", "<=")):
-            return {*test.body.args} != {*map(ref, test.params)}
-        return True
     how = _difference(call)
     return how is not None and not (ignores_order and how is _ANY_ORDER)
 
