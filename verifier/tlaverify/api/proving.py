@@ -326,7 +326,7 @@ class ProofRequest:
             if not made or not all(r.proved for r in results):
                 left = () if whole else _open_obligations(theorem, attempt.draft, step)
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd, open=left)
-            found, said = consistency_of_proof(
+            blamed, said = consistency_of_proof(
                 theorem.module,
                 theorem=theorem.unit,
                 obligations=made,
@@ -348,11 +348,12 @@ class ProofRequest:
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=(why,))
             unproved = certificate.unproved
             wrong = {fact.place for fact, state in unproved.items() if state == "refuted"}
-            wrong |= {h.place for h in found.contradictory if h.name and h.place is not None}
+            wrong |= {h.place for h in blamed if h.name and h.place is not None}
             more = wrong - refuted
-            if found.contradictory:
+            is_vacuous = said is not None and said.severity == "error"
+            if is_vacuous:
                 absurd = diagnostics
-            if not more and found.contradictory:
+            if not more and is_vacuous:
                 return FoundProof(theorem, step, attempt, False, diagnostics=absurd)
             if not more:
                 if step == theorem.id:

@@ -74,7 +74,8 @@ CODES: dict[str, str] = {
     "not-assumed": "the TLC model suggests an assumption that would hide behaviours",
     "contradictory": "the assumptions of a theorem contradict one another",
     "solvers-disagree": "one solver has a model of a query that another finds unsatisfiable",
-    "undecided-context": "the search for a contradiction among a theorem's assumptions was cut short",
+    "undecided-context": "the check of vacuity has found neither an example nor evidence",
+    "vacuous": "a proof is only about empty sets, or about a specification that lacks behaviours",
     # verdicts
     "unproved": "an obligation is neither proved nor refuted",
     "not-inductive": "an obligation has a counterexample: a step to a state in which the goal is false",

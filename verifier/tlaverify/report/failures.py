@@ -19,7 +19,7 @@ def failures(transcript: Transcript) -> list[Diagnostic]:
     return [d for d in diagnostics if d is not None]
 
 
-FAILED: Final = ("refuted", "unknown", "error", "contradictory", "misread")
+FAILED: Final = ("refuted", "unknown", "error", "contradictory", "vacuous", "misread")
 """The states of facts that were checked but are not proved."""
 
 _MAX_NAMED_FACTS: Final = 4
@@ -54,6 +54,8 @@ def conditional_message(what: str, open_facts: Sequence[OpenFact]) -> str:
     if absurd:
         cannot = {1: "cannot hold", 2: "cannot both hold"}.get(len(absurd), "cannot hold together")
         return f"{what} is proved from a contradiction: {' and '.join(absurd)} {cannot}"
+    if vacuous := [fact.name for fact in open_facts if fact.state == "vacuous"]:
+        return f"{what} is proved only vacuously, because of {' and '.join(vacuous)}"
     named = open_facts[:_MAX_NAMED_FACTS]
     more = len(open_facts) - len(named)
     conditions = [

@@ -9,7 +9,15 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.results import ModuleRun, Run, StepFigures, Summary, TheoremRun
+from tlaverify.check.session.results import (
+    MAY_BE_VACUOUS,
+    ModuleRun,
+    Run,
+    StepFigures,
+    Summary,
+    TheoremRun,
+    doubts_vacuity,
+)
 from tlaverify.check.session.transcribe import step_title
 from tlaverify.check.session.transcript import CheckedModule, CheckTable, Transcript
 from tlaverify.kernel.words import plural
@@ -131,7 +139,8 @@ def summary_line(figures: Summary, modules: Iterable[ModuleRun | CheckedModule])
         counts = ", ".join(filter(None, [counts, f"{plural(figures.conditional, 'theorem')} conditional"]))
     if figures.partial:
         head += f", in a part of {plural(figures.partial, 'theorem')}"
-    return f"{head}{f' ({counts})' if counts else ''} {_where(figures, modules)}"
+    doubt = MAY_BE_VACUOUS if figures.may_be_vacuous else ""
+    return f"{head}{f' ({counts})' if counts else ''} {_where(figures, modules)}{doubt}"
 
 
 def _where(figures: Summary, modules: Iterable[ModuleRun | CheckedModule]) -> str:
@@ -184,6 +193,7 @@ def models_line(tables: Sequence[CheckTable]) -> str:
     parts = [f"{counts[effect]} {word}" for effect, word in words.items() if counts[effect]]
     line = f"{plural(len(tables), 'model')}, {plural(counts.total(), 'check')}"
     line += f": {', '.join(parts)}" if parts else ""
+    line += MAY_BE_VACUOUS if doubts_vacuity(d for table in tables for d in table.diagnostics) else ""
     unread = sum(not table.rows for table in tables)
     return f"{line}; {plural(unread, 'model')} not checked" if unread else line
 

@@ -84,7 +84,7 @@ def _outcome(
 def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
     """The exit code.  It is 13 instead of 4 if a listed module cannot be found or read.
 
-    An error, an open cell or a proof from contradictory assumptions fails the check even if it is listed.
+    An error, an open cell or a vacuous proof fails the check even if it is listed.
     """
     listed = {one.ledger.module for one in work.listed if one.ledger is not None}
     lost = any(c.code in ("ledger", "ledger-missing", "ledger-weaker") for c in found) or any(
@@ -96,7 +96,7 @@ def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
     if lost and plain in (Exit.UNREADABLE, Exit.NOTHING):
         plain = Exit.REGRESSED
     fails = any(c.fails for c in found)
-    defective = work.run.contradictory or work.run.summary().verdicts["error"]
+    defective = work.run.contradictory or work.run.vacuous or work.run.summary().verdicts["error"]
     listed_as_open = not (fails or strict or defective or _has_open_cell(work))
     if listed_as_open and plain in (Exit.FAILED, Exit.INCOMPLETE):
         plain = Exit.PROVED

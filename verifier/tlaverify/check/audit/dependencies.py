@@ -60,7 +60,8 @@ class OpenFact:
            indirectly.
     id     ``Module!Theorem``.
     state  "refuted", "unknown", "error", "omitted" or "not checked"; "contradictory" for an assumption that
-           belongs to a contradictory set of assumptions; or ``MISREAD``.
+           belongs to a contradictory set of assumptions; "vacuous" for one that empties a set, and for a
+           specification without behaviours; or ``MISREAD``.
     place  where it is stated.
     """
 
@@ -131,14 +132,15 @@ class DependencyGraph:
         """The dependencies of ``theorem``.
 
         meanings  those of the module in which it was checked.
-        absurd    the contradictory assumptions of the theorem.
+        absurd    the contradictory assumptions of the theorem, or its premises of the kind "vacuous".
         """
         own = theorem.outline.id
         by_key: dict[tuple[str, str, str], Dependency] = {}
         open_: dict[Identity, OpenFact] = {}
         for fact in absurd:
             key = self._identity(f"{fact.fact}/{fact.name}" if fact.fact == own else fact.fact, fact.place)
-            open_[key] = OpenFact(fact.name, fact.fact, "contradictory", fact.place)
+            state = "vacuous" if fact.kind == "vacuous" else "contradictory"
+            open_[key] = OpenFact(fact.name, fact.fact, state, fact.place)
         later: list[OpenFact] = []
         linked = any(result.kind == LINK for result in theorem.results)
         local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)

@@ -6,7 +6,7 @@ An interpretation in which all premises are TRUE and the conclusion is FALSE fal
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.skolemise import skolemise_goal
@@ -82,7 +82,17 @@ def _as_sequent(statement: Term | Sequent) -> Sequent:
 
 def _split(theorem: StatedTheorem, sequent: Sequent) -> TheoremClaim:
     assumptions = [fact.statement for fact in theorem.assumptions]
-    symbols = list(theorem.unit.before.declared)
+    return split_sequent(sequent, assumptions, theorem.unit.before.declared, theorem.unit.inner.definitions)
+
+
+def split_sequent(
+    statement: Term | Sequent,
+    assumptions: Sequence[Term | Sequent],
+    declared: Sequence[Symbol],
+    definitions: Mapping[Symbol, Definition],
+) -> TheoremClaim:
+    """The claim that the statement follows from the assumptions, for all values of the declared symbols."""
+    sequent, symbols = _as_sequent(statement), list(declared)
     premises = [a for a in assumptions if isinstance(a, Term)]
     rules = [a for a in assumptions if isinstance(a, Sequent)]
     for element in sequent.context:
@@ -93,7 +103,6 @@ def _split(theorem: StatedTheorem, sequent: Sequent) -> TheoremClaim:
         elif (formula := assumed_formula(element)) is not None:
             premises.append(builtin("[]", formula) if sequent.boxed else formula)
     # The evaluator computes some operators directly, because their definitions are not executable.
-    definitions = theorem.unit.inner.definitions
     executable = {s: d for s, d in definitions.items() if (s.scope, s.name) not in NATIVE}
     opened = skolemise_goal(sequent.goal, executable)
     plain: list[Term] = []

@@ -1,9 +1,9 @@
-"""Check the assumptions of theorems, proofs and steps for contradictions (see ``session.consistency``)."""
+"""Check theorems, proofs and steps for vacuity, with ``session.consistency`` and ``session.vacuity``."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
@@ -13,33 +13,36 @@ from tlaverify.check.session.cited import Assumed, in_citation_order
 from tlaverify.check.session.consistency import (
     CONTRADICTORY,
     UNDECIDED,
+    VACUOUS,
     Consistency,
     ask_quickly,
     check_consistency,
     contradiction,
-    contradiction_budget_share,
     contradictory_core,
     fact_label,
-    possibly_vacuous,
 )
 from tlaverify.check.session.results import TheoremRun
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.mentions import reached_subterms
+from tlaverify.kernel.sequent import Cited
+from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.solvers.schedule.record import position_of
 
 if TYPE_CHECKING:
     from tlaverify.check.session.caching import Caches
     from tlaverify.check.session.project import SelectedModule, SelectedTheorem
-    from tlaverify.kernel.sequent import Cited, Obligation
+    from tlaverify.check.session.vacuity import Vacuity
+    from tlaverify.kernel.sequent import Hypothesis, Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+    from tlaverify.language.semantics.scope import FactEntry
+    from tlaverify.models.systems.system import TransitionSystem
     from tlaverify.solvers.schedule.module_cache import ModuleCache
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
-CODES: Final = (CONTRADICTORY, UNDECIDED, "idle-action")
+CODES: Final = (CONTRADICTORY, VACUOUS, UNDECIDED, "idle-action")
 """The codes of the diagnostics that a run adds to the verdicts."""
-_CACHE_KIND: Final = "grounds"
+_CACHE_KIND: Final = "contradictions"
 _MAX_STEPS: Final = 1_000
 
 
@@ -51,14 +54,13 @@ def with_consistency(
     pool: WorkerPool | None,
     caches: Caches | None = None,
 ) -> list[SelectedModule]:
-    """The modules, with the contradictory assumptions of their theorems, and diagnostics about them.
+    """The modules, with the premises that make their theorems vacuous, and diagnostics about them.
 
     There is also a diagnostic for each theorem whose assumptions could not be decided.
     assumed  what each theorem rests on, also through the theorems that it cites.
     results  the results of the run: the harder the proofs, the longer the search for a contradiction.
     caches   earlier answers, which are not computed again.
     """
-    work = {r.id: r.work for r in results if r.proved}
     memory = None if caches is None or options.recheck else caches.modules
     # Only a context without a cached result needs the dependencies, and most runs have none.
     dependencies = cache(partial(_dependencies, batch, results))
@@ -66,63 +68,134 @@ def with_consistency(
     for module in batch:
         contexts = {} if module.info is None else dict(_contexts(module, assumed))
         module = replace(module, searched=assumed[module.path])
-        if not contexts and not module.notes:
-            out.append(module)
-            continue
-        hardest = {
-            contexts[t.outline.id].id: max((work.get(name, 0.0) for name in t.ids), default=0.0)
-            for t in module.known
-            if t.outline.id in contexts
-        }
-        depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
-        consistency = _cached_results(module, [*contexts.values()], memory, depths)
+        consistency = _cached_results(module, [*contexts.values()], memory)
         asked = [c for c in contexts.values() if c.id not in consistency]
         computed = _satisfied(module, asked, dependencies(), options, pool) if asked else {}
-        computed |= check_consistency([c for c in asked if c.id not in computed], options, pool, hardest)
+        computed |= check_consistency([c for c in asked if c.id not in computed], options, pool)
         if memory is not None and asked:
             lasting = [c for c in asked if computed[c.id].reproducible]
-            stored = [
-                (c, [*_fact_indices(c, computed[c.id]), depths[c.id], computed[c.id].cut_short])
-                for c in lasting
-            ]
+            stored = [(c, [_fact_indices(c, computed[c.id]), computed[c.id].cut_short]) for c in lasting]
             memory.remember(_CACHE_KIND, module.path, stored)
         consistency |= computed
-        for name, context in contexts.items():
-            undecided = consistency[context.id].undecided
-            if undecided and _proves_falsehood(module, name, results) and not dependencies()[name].open:
-                consistency[context.id] = Consistency(undecided)
         problems = {
             **module.notes,
             **{name: _diagnostic(c, consistency[c.id]) for name, c in contexts.items()},
         }
         notes = {t.outline.id: note for t in module.known if (note := problems.get(t.outline.id))}
-        # Whoever only cites a theorem needs no note that nothing is known of its assumptions.
-        diagnostics = dict.fromkeys(d for d in notes.values() if module.theorems or d.severity == "error")
         absurd = {
-            name: _name_contradictory_facts(c, consistency[c.id])
+            name: _cite_facts(c, consistency[c.id].contradictory)
             for name, c in contexts.items()
             if consistency[c.id].contradictory
         }
+        said = dict(notes)
+        for name, premises, found in _check_premises(module, assumed, results, options, pool, skipped=absurd):
+            is_doubted = found.facts and not found.is_evidence
+            if is_doubted and _proves_falsehood(module, name, results) and not dependencies()[name].open:
+                found = replace(found, code=CONTRADICTORY)
+            said[name] = premises.describe(found)
+            if found.is_evidence:
+                absurd[name] = premises.blame(found)
+        # Whoever only cites a theorem needs no note that nothing is known of its assumptions.
+        diagnostics = dict.fromkeys(d for d in said.values() if module.theorems or d.severity == "error")
         out.append(
             replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd, notes=notes)
         )
     return out
 
 
+@dataclass(frozen=True, slots=True)
+class _Premises:
+    """What a theorem takes from its module.  The first three are the arguments of ``VacuityCheck.check``."""
+
+    assumptions: Obligation | None
+    system: TransitionSystem | None
+    needs_fairness: bool
+    module: ModuleInfo
+    theorem: TheoremUnit
+
+    def describe(self, found: Vacuity) -> Diagnostic:
+        if found.code == CONTRADICTORY:
+            return found.describe(self.theorem.id, self.theorem.place)
+        # Many theorems share a specification and the assumptions, and then also the diagnostic.
+        if self.system is None or found.facts:
+            said = found.describe(self.module.name, self.theorem.place)
+        else:
+            said = found.describe(self.system.name, self.system.place)
+        return said if found.is_evidence else replace(said, severity="note")
+
+    def blame(self, found: Vacuity) -> tuple[Cited, ...]:
+        """The assumptions or the specification, as reports name them."""
+        if self.assumptions is not None and found.facts:
+            cited = _cite_facts(self.assumptions, found.facts)
+            return cited if found.code == CONTRADICTORY else tuple(replace(c, kind=VACUOUS) for c in cited)
+        assert self.system is not None
+        return (
+            Cited(self.system.name, VACUOUS, f"{self.module.name}!{self.system.name}", self.system.place),
+        )
+
+
+def _read_premises(
+    module: ModuleInfo,
+    theorem: TheoremUnit,
+    assumed: Sequence[FactEntry],
+    systems: dict[Term, TransitionSystem],
+) -> _Premises:
+    """systems: those that other theorems have, by their formulas.  Their small instances are cached."""
+    from tlaverify.explain.vacuity.contradiction import context_of_module, list_antecedents
+    from tlaverify.models.modelcheck.fairness import may_need_fairness
+    from tlaverify.models.systems.read import read_premises
+
+    assumptions = context_of_module(theorem, f"{module.name}!{theorem.id}", assumed)
+    stated, goal = list_antecedents(theorem.statement, module.definitions)
+    system = None if is_builtin(goal, "FALSE") else read_premises(module, stated, theorem.place)
+    if system is None:
+        return _Premises(assumptions, None, False, module, theorem)
+    system = systems.setdefault(system.specification, system)
+    return _Premises(assumptions, system, may_need_fairness([goal], system), module, theorem)
+
+
+def _check_premises(
+    module: SelectedModule,
+    assumed: Assumed,
+    results: Sequence[Result],
+    options: Options,
+    pool: WorkerPool | None,
+    *,
+    skipped: Container[str],
+) -> Iterator[tuple[str, _Premises, Vacuity]]:
+    """Each theorem with a proof that is or may be vacuous.  A cached module was checked when it was read."""
+    if module.info is None:
+        return
+    units, rests_on, systems = _theorems(module), _list_assumptions(module, assumed), {}
+    theorems = [t for t in module.known if t.outline.id in units and t.outline.id not in t.omitted]
+    premises = {
+        name: _read_premises(*units[name], rests_on[name], systems)
+        for name in (t.outline.id for t in theorems)
+        if name not in skipped
+    }
+    if not any(own.assumptions or own.system for own in premises.values()):
+        return
+    from tlaverify.check.session.vacuity import VacuityCheck
+
+    ids = {name for theorem in theorems for name in theorem.ids}
+    vacuity = VacuityCheck(
+        options, pool, max((r.work for r in results if r.proved and r.id in ids), default=0)
+    )
+    for name in sorted(premises, key=lambda name: -len(rests_on[name])):
+        own = premises[name]
+        if found := vacuity.check(own.assumptions, own.system, own.needs_fairness):
+            yield name, own, found
+
+
 def _proves_falsehood(module: SelectedModule, name: str, results: Sequence[Result]) -> bool:
     """Whether the theorem is proved, and false by itself like ``1 = 2``."""
-    from tlaverify.kernel.term import Bind, Binder, Term
+    from tlaverify.explain.vacuity.assumptions import depends_on_choice
     from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
     owner, theorem = _theorems(module)[name]
     statement = theorem.statement
-    if not isinstance(statement, Term):
+    if not isinstance(statement, Term) or depends_on_choice([statement], owner.definitions):
         return False
-    # The standard modules choose only what is unique, such as a cardinality.
-    choosing = {s: own for s, own in owner.definitions.items() if s.scope not in ("FiniteSets", "Sequences")}
-    parts = reached_subterms([statement], choosing)
-    if any(isinstance(part, Bind) and part.binder is Binder.CHOOSE for part in parts):
-        return False  # an ASSUME may say what is chosen
     if truth(statement, Interpretation({}, definitions=owner.definitions, steps=_MAX_STEPS)) is not False:
         return False
     proved = {result.id for result in results if result.proved}
@@ -160,9 +233,9 @@ def known_contradictions(
 ) -> dict[str, tuple[Cited, ...]]:
     """Return the cached results of ``with_consistency``. No solver is called."""
     contexts = dict(_contexts(module, assumed))
-    consistency = _cached_results(module, [*contexts.values()], memory, {})
+    consistency = _cached_results(module, [*contexts.values()], memory)
     return {
-        name: _name_contradictory_facts(c, consistency[c.id])
+        name: _cite_facts(c, consistency[c.id].contradictory)
         for name, c in contexts.items()
         if c.id in consistency and consistency[c.id].contradictory
     }
@@ -175,14 +248,15 @@ def consistency_of_proof(
     results: Sequence[Result],
     options: Options,
     pool: WorkerPool | None,
-) -> tuple[Consistency, Diagnostic | None]:
-    """Check the assumptions of one completely proved proof; the diagnostic reports a problem.
+) -> tuple[tuple[Hypothesis, ...], Diagnostic | None]:
+    """Check one completely proved proof.  Returns the facts that make it vacuous, and an error or a note.
 
     obligations  the proof's obligations; ``results`` are their results.
 
     The theorem's other steps and the cited proofs are not read, so they count as using all assumptions in
     scope.
     """
+    from tlaverify.check.session.vacuity import VacuityCheck
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
     from tlaverify.language.semantics.program import with_assumptions
     from tlaverify.language.syntax.ast import Steps
@@ -192,54 +266,48 @@ def consistency_of_proof(
     has_other_steps = isinstance(theorem.node.proof, Steps)
     inherited = [fact for fact in in_scope if (cites_theorem or has_other_steps) and not fact.library]
     context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, inherited)
-    if context is None:
-        return Consistency(), None
-    work = {context.id: max((r.work for r in results), default=0.0)}
-    consistency = check_consistency([context], options, pool, work)[context.id]
-    return consistency, _diagnostic(context, consistency)
+    said = None
+    if context is not None:
+        consistency = check_consistency([context], options, pool)[context.id]
+        said = _diagnostic(context, consistency)
+        if consistency.contradictory:
+            return consistency.contradictory, said
+    cited = {fact.place for o in obligations for fact in o.rests_on}
+    premises = _read_premises(info, theorem, inherited or [f for f in in_scope if f.place in cited], {})
+    vacuity = VacuityCheck(options, pool, max((r.work for r in results), default=0.0))
+    found = vacuity.check(premises.assumptions, premises.system, premises.needs_fairness)
+    if found is None:
+        return (), said
+    return found.facts if found.is_evidence else (), premises.describe(found)
 
 
 def _cached_results(
-    module: SelectedModule,
-    contexts: Sequence[Obligation],
-    memory: ModuleCache | None,
-    depths: Mapping[str, float],
+    module: SelectedModule, contexts: Sequence[Obligation], memory: ModuleCache | None
 ) -> dict[str, Consistency]:
-    """Look up the cached results for these contexts, by id.
-
-    depths  the budget share that each context needs.  An undecided result of a shorter search is ignored.
-    """
+    """Look up the cached results for these contexts, by id."""
     if memory is None or not contexts:
         return {}
     out = {}
     for context, stored in zip(contexts, memory.recall(_CACHE_KIND, module.path, contexts), strict=True):
         match stored:
-            case [[*core], [*undecided], float(depth), str(cut_short)] if (
-                not undecided or depth >= depths.get(context.id, 0.0)
-            ):
-                facts = tuple(enumerate(context.hypotheses))
-                absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, undecided))
-                out[context.id] = Consistency(absurd, open_, cut_short)
+            case [[*core], str(cut_short)]:
+                absurd = tuple(h for n, h in enumerate(context.hypotheses) if n in core)
+                out[context.id] = Consistency(absurd, cut_short)
     return out
 
 
-def _fact_indices(context: Obligation, consistency: Consistency) -> list[list[int]]:
-    """Encode the facts as indices into the context's hypotheses, for the cache."""
-    return [
-        [n for n, h in enumerate(context.hypotheses) if h in facts]
-        for facts in (consistency.contradictory, consistency.undecided)
-    ]
+def _fact_indices(context: Obligation, consistency: Consistency) -> list[int]:
+    """Encode the contradictory facts as indices into the context's hypotheses, for the cache."""
+    return [n for n, h in enumerate(context.hypotheses) if h in consistency.contradictory]
 
 
-def _name_contradictory_facts(context: Obligation, consistency: Consistency) -> tuple[Cited, ...]:
-    """The contradictory facts, as reports name them."""
-    from tlaverify.kernel.sequent import Cited
-
+def _cite_facts(context: Obligation, facts: Sequence[Hypothesis]) -> tuple[Cited, ...]:
+    """Facts of the context, as reports name them."""
     known = {r.place: r for r in context.rests_on}
     theorem = context.id.removesuffix("/context")
     return tuple(
         (h.place and known.get(h.place)) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
-        for h in consistency.contradictory
+        for h in facts
     )
 
 
@@ -291,25 +359,31 @@ def _theorems(module: SelectedModule) -> dict[str, tuple[ModuleInfo, TheoremUnit
     return {f"{owner.name}!{unit.id}": (owner, unit) for owner in owners for unit in owner.theorems}
 
 
+def _list_assumptions(module: SelectedModule, assumed: Assumed) -> dict[str, list[FactEntry]]:
+    """By a theorem's id, the ASSUMEs and AXIOMs in its scope that it rests on."""
+    from tlaverify.language.semantics.program import with_assumptions
+
+    tops = () if module.info is None else module.info.citation_order
+    in_scope = {unit: facts for top in tops for unit, facts in with_assumptions(top)}
+    digests, used = module.meanings.assumptions, assumed[module.path]
+    return {
+        name: [fact for fact in in_scope[unit] if digests.get(position_of(fact.place)) in used.get(name, ())]
+        for name, (_, unit) in _theorems(module).items()
+    }
+
+
 def _contexts(module: SelectedModule, assumed: Assumed) -> Iterator[tuple[str, Obligation]]:
     """Each theorem's id with the context of its assumptions, if it has some that need a search."""
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
-    from tlaverify.language.semantics.program import with_assumptions
 
-    units = _theorems(module)
-    tops = () if module.info is None else module.info.citation_order
-    in_scope = {unit: facts for top in tops for unit, facts in with_assumptions(top)}
-    digests = module.meanings.assumptions
+    units, rests_on = _theorems(module), _list_assumptions(module, assumed)
     for theorem in module.known:
         name = theorem.outline.id
-        used = assumed[module.path].get(name, frozenset())
-        if name not in units or module.searched.get(name) == used:
+        if name not in units or module.searched.get(name) == assumed[module.path].get(name, frozenset()):
             continue
-        _, unit = units[name]
-        facts = [fact for fact in in_scope[unit] if digests.get(position_of(fact.place)) in used]
         # A link has the contradictions of the proof that it leads to.
         obligations = [o for o in _obligations(module, theorem) if o.kind != LINK]
-        if context := context_of_theorem(unit, name, obligations, facts):
+        if context := context_of_theorem(units[name][1], name, obligations, rests_on[name]):
             yield name, context
 
 
@@ -325,8 +399,6 @@ def _diagnostic(context: Obligation, consistency: Consistency) -> Diagnostic | N
     place = Annotation(context.place)
     if consistency.contradictory:
         return contradiction(name, place, consistency.contradictory)
-    if consistency.undecided:
-        return replace(possibly_vacuous(place, consistency.undecided), severity="note")
     if consistency.cut_short:
         return Diagnostic(
             UNDECIDED,

@@ -98,6 +98,6 @@ def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:
         return Exit.INTERNAL
     if "usage" in codes:
         return Exit.USAGE
-    if "free-choice" in codes:
+    if "free-choice" in codes or "vacuous" in codes:
         return Exit.INCOMPLETE
     return Exit.FAILED if "contradictory" in codes else Exit.UNREADABLE

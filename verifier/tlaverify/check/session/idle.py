@@ -39,8 +39,8 @@ def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
 
 
 def _systems(module: SelectedModule) -> list[TransitionSystem]:
-    """The specifications whose invariants the selected theorems claim; none if the module was not read."""
-    if module.info is None or not module.theorems:
+    """The specifications whose invariants the selected theorems claim; none if it is unread or vacuous."""
+    if module.info is None or not module.theorems or module.contradictions:
         return []
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.models.systems.read import claims, read_system

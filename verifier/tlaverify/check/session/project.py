@@ -79,7 +79,7 @@ class SelectedModule:
     warnings       warnings about its text.
     whole          all its obligations were selected.
     cited          theorems that were not selected, but on which selected ones depend (``session.cited``).
-    contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.consistency``).
+    contradictions  by a theorem's id, the premises that make it vacuous (``session.contexts``).
     notes          by a theorem's id, the diagnostic about its assumptions.
     unchanged      the proved theorems that an edit has not affected.  They keep their results and notes.
     searched       by a theorem's id, the digests of the assumptions that were searched for a contradiction.
@@ -130,7 +130,7 @@ class SelectedModule:
         return self.record.files if self.record is not None else (str(self.path),)
 
 
-_OTHER_ERRORS: Final = ("nothing-selected", "contradictory")
+_OTHER_ERRORS: Final = ("nothing-selected", "contradictory", "vacuous")
 """Codes of errors in what was read."""
 _DEFECTS: Final = ("internal", "cache", "solvers-disagree")
 """Codes of errors that are defects of this program, of a cache or of a solver."""

@@ -14,6 +14,8 @@ from tlaverify.solvers.schedule.result import Result
 
 VERDICTS = ("proved", "refuted", "unknown", "omitted", "error")
 """The possible verdicts of an obligation, as words."""
+MAY_BE_VACUOUS = "; vacuity is not ruled out"
+"""The end of a summary for which ``doubts_vacuity``."""
 
 
 def reason(verdict: Verdict) -> str:
@@ -144,7 +146,7 @@ class Summary:
 
     ``steps_proved`` and ``theorems_proved`` count steps and theorems.  ``partial`` counts theorems of which
     only a part was selected; partial steps are not counted.  ``conditional`` counts theorems that are proved
-    only if something unproved holds.
+    only if something unproved holds.  ``may_be_vacuous``: the check of vacuity has left a doubt.
     """
 
     modules: int
@@ -158,6 +160,7 @@ class Summary:
     wall_s: float
     solver_s: float
     conditional: int = 0
+    may_be_vacuous: bool = False
 
 
 @dataclass(frozen=True)
@@ -192,6 +195,11 @@ class Run:
         """Whether a theorem was proved from contradictory assumptions."""
         return any(fact.state == "contradictory" for t in self.theorems for fact in t.open)
 
+    @property
+    def vacuous(self) -> bool:
+        """Whether a theorem is only about empty sets, or about a specification that lacks behaviours."""
+        return any(fact.state == "vacuous" for t in self.theorems for fact in t.open)
+
     def summary(self) -> Summary:
         """The counts at the end of every report."""
         results = self.results
@@ -207,6 +215,7 @@ class Run:
             theorems=len(self.theorems),
             theorems_proved=sum(t.verdict == "proved" for t in self.theorems),
             conditional=sum(t.verdict == "conditional" for t in self.theorems),
+            may_be_vacuous=doubts_vacuity(self.diagnostics),
             steps=len(steps),
             steps_proved=steps.count("proved"),
             obligations=len(results),
@@ -214,6 +223,11 @@ class Run:
             wall_s=self.wall_s,
             solver_s=sum(r.solver_seconds for r in results),
         )
+
+
+def doubts_vacuity(diagnostics: Iterable[Diagnostic]) -> bool:
+    """Whether the check of vacuity has found neither an example nor evidence.  A summary must say so."""
+    return any(diagnostic.code == "undecided-context" for diagnostic in diagnostics)
 
 
 def count_verdicts(results: Iterable[Result]) -> dict[str, int]:

@@ -1,4 +1,4 @@
-"""Show by an example that the assumptions of a theorem are satisfiable (ADR 087).
+"""Show by an example that assumptions are satisfiable (ADR 087).
 
 Lemmas cause nearly all the cost of a search for a contradiction.  But a proved lemma is true in every
 interpretation of the assumptions that it rests on.  So if one of these satisfies the theorem's own
@@ -19,6 +19,7 @@ from tlaverify.check.falsify.claim import (
     StatedTheorem,
     TheoremClaim,
     claim_of_contradiction,
+    split_sequent,
     theorems_by_place,
 )
 from tlaverify.check.falsify.draw import Lookup
@@ -60,7 +61,7 @@ def satisfiable_theorems(
     """
     stated = {} if module.info is None else theorems_by_place(module.info)
     first: dict[object, str] = {}  # many theorems have only the assumptions of their module
-    alike, satisfied, questions = {}, set(), {}
+    alike, claims = {}, {}
     for theorem in module.known:
         name, place = theorem.outline.id, theorem.outline.place
         if name not in contexts or name not in dependencies or place not in stated:
@@ -68,19 +69,35 @@ def satisfiable_theorems(
         if (claim := _claim(stated[place], dependencies[name])) is None:
             continue
         alike[name] = first.setdefault((claim.premises, claim.fairness, claim.rules), name)
-        if alike[name] != name:
-            continue
+        if alike[name] == name:
+            claims[name] = claim, contexts[name]
+    satisfied = _find_examples(claims, options, pool)
+    return [name for name in alike if alike[name] in satisfied]
+
+
+def has_example(context: Obligation, options: Options, pool: WorkerPool | None) -> bool:
+    """Whether small values, and a state, were found that satisfy all hypotheses of the context."""
+    facts = [h.statement for h in context.hypotheses]
+    claim = split_sequent(context.goal, facts, context.declared, context.definitions)
+    return bool(_find_examples({context.id: (claim, context)}, options, pool))
+
+
+def _find_examples(
+    claims: Mapping[str, tuple[TheoremClaim, Obligation]], options: Options, pool: WorkerPool | None
+) -> set[str]:
+    """The names of the claims "these premises imply FALSE" that have a counterexample."""
+    satisfied, questions = set(), {}
+    for name, (claim, context) in claims.items():
         try:
             outcome = deeply(partial(_find_example, claim))
         except Exception:  # a shortcut must not end a run; the search for a contradiction follows
             continue
         if outcome.counterexample is not None:
             satisfied.add(name)
-        elif outcome.possible and (question := _ask_for_undecided(outcome.possible, contexts[name])):
+        elif outcome.possible and (question := _ask_for_undecided(outcome.possible, context)):
             questions[name] = question
     answers = ask_quickly(list(questions.values()), options, pool)
-    satisfied |= {name for name, question in questions.items() if answers[question.id].proved}
-    return [name for name in alike if alike[name] in satisfied]
+    return satisfied | {name for name, question in questions.items() if answers[question.id].proved}
 
 
 def _find_example(claim: TheoremClaim) -> SearchOutcome:

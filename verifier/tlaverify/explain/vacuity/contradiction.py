@@ -11,20 +11,21 @@ assumption that was made for the argument.  It is a defect if it does not depend
   SUFFICES, HAVE or TAKE around it.
 
 The prover tries to derive FALSE from these facts, with a small budget.  If it fails, the facts may still be
-contradictory.  ``session.consistency`` then examines the assumptions of modules alone.
+contradictory.  ``session.vacuity`` then examines the assumptions of modules alone.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.explain.counterexample.skolemise import skolemise_goal
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.declarations import free_locals
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -128,22 +129,35 @@ def _is_temporal(statement: Term | Sequent, context: Obligation) -> bool:
     return any(level_of(term, context.definitions) is Level.TEMPORAL for term in terms_of((statement,)))
 
 
-def assumptions_of(context: Obligation) -> Obligation | None:
-    """Build ``assumptions |- FALSE`` from the ASSUMEs and AXIOMs among the context's facts, if any.
-
-    AXIOMs without constants are left out, because no choice of constants can violate them.  All definitions
-    may be expanded.  Contexts with the same assumptions get the same obligation, with the same id.
-    """
-    kinds = {r.place: r.kind for r in context.rests_on if r.kind in ("assume", "axiom")}
-    facts = tuple(
-        h
-        for h in context.hypotheses
-        if h.place in kinds and (kinds[h.place] == "assume" or _mentions_constants(h.statement, context))
+def context_of_module(theorem: TheoremUnit, name: str, assumed: Sequence[FactEntry]) -> Obligation | None:
+    """Build ``assumptions |- FALSE`` from these ASSUMEs and AXIOMs; None if all are the library's."""
+    scope = theorem.before
+    facts = [stated(scope, fact, fact.statement) for fact in assumed if not fact.library]
+    around = Obligation(
+        id=name,
+        step=name,
+        kind="context",
+        place=theorem.place,
+        declared=tuple(scope.declared),
+        hypotheses=(),
+        goal=builtin("FALSE"),
+        definitions=scope.definitions,
+        visible=frozenset(),
+        rests_on=tuple(cited for fact in facts for cited in fact.rests),
     )
-    module = context.id.partition("!")[0]
-    names = {r.place: r.fact for r in context.rests_on}  # two modules may each have an ASSUME in line 4
-    title = "+".join(names[h.place] for h in facts if h.place)
-    return context_of_assumptions(context, facts, f"{module}!{title}")
+    return context_of_assumptions(around, [fact.hypothesis for fact in facts], name)
+
+
+def list_antecedents(
+    statement: Term | Sequent, definitions: Mapping[Symbol, Definition]
+) -> tuple[list[Term], Term]:
+    """The formulas that a theorem assumes, without those about its NEW or bound symbols, and its goal."""
+    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    opened = skolemise_goal(sequent.goal, definitions)
+    own = {*opened.symbols, *(e.symbol for e in sequent.context if isinstance(e, New))}
+    stated = (*(e for e in sequent.context if isinstance(e, Term)), *opened.stated)
+    parts = (part for formula in stated for part in conjuncts(formula))
+    return [part for part in parts if own.isdisjoint(symbols_in(part))], opened.goal
 
 
 def context_of_assumptions(
@@ -165,12 +179,6 @@ def context_of_assumptions(
         level=Level.CONSTANT,
     )
     return _absurd(alone, tuple(facts), name)
-
-
-def _mentions_constants(statement: Term | Sequent, context: Obligation) -> bool:
-    """Whether the statement mentions a declared constant, directly or through definitions."""
-    symbols = symbols_in(statement, context.definitions) if isinstance(statement, Term) else ()
-    return any(symbol.kind is Kind.CONSTANT for symbol in symbols)
 
 
 def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation | None:

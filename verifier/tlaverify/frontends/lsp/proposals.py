@@ -139,7 +139,7 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     if not all(result.proved for result in results):
         return False
     assert isinstance(theorem.unit, TheoremUnit)
-    grounds, _ = consistency_of_proof(
+    blamed, said = consistency_of_proof(
         theorem.module,
         theorem=theorem.unit,
         obligations=own,
@@ -147,8 +147,10 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
         options=prover.options,
         pool=prover.pool,
     )
-    if grounds.contradictory:
-        names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in grounds.contradictory))
+    if said is not None and said.code == "vacuous":
+        raise NothingFound(said.message)
+    if blamed:
+        names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in blamed))
         raise NothingFound(f"only a proof from a contradiction was found: {names} cannot hold together")
     return True
 

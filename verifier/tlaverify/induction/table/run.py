@@ -10,6 +10,7 @@ from typing import Final, TypeVar
 
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.vacuity import VacuityCheck
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
@@ -62,7 +63,6 @@ from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.modelcheck.decision import ModelAnswer, contradiction
-from tlaverify.models.modelcheck.instances import lacks_initial_state
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.initialisers import list_initialisers
@@ -170,7 +170,7 @@ class _Run:
         """The results for which ``--recheck`` has contradicted the cache."""
         self._asked = 0
         self._violated: dict[str, ModelAnswer] = {}
-        self._objection, self._vacuous, self._is_answered = "", False, False
+        self._objection, self._vacuous, self._is_answered = "", "", False
         self._warnings, self._in_model = context.subject.warnings, ModelOutcome()
         self._unmet: Sequence[Hypothesis] | None = None
         """The assumptions for which no example is known."""
@@ -237,11 +237,14 @@ class _Run:
             a for key, a in self._fixed.answers.items() if key.column == INIT and self._fixed.suffices(key)
         ]
         if initial:
-            self._vacuous = not initial[0].is_enabled
-        else:
-            self._vacuous = bool(
-                self._search_unless_failed("vacuity", lambda: lacks_initial_state(self._system))
-            )
+            self._vacuous = "" if initial[0].is_enabled else "no state satisfies the initial predicate"
+            return
+        prover, system = self._context.prover, self._system
+        found = VacuityCheck(prover.options, prover.pool, work).check(None, system)
+        if found and found.is_evidence:
+            self._vacuous = found.reason
+        elif found:
+            self._warnings += (found.describe(system.name, system.place),)
 
     def find_false_conjuncts(self) -> None:
         if self._options.fail_fast or (

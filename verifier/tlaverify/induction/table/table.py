@@ -193,7 +193,7 @@ class InductionTable:
     unsaid: tuple[str, ...] = ()
     proof: str | None = None
     objection: str = ""
-    vacuous: bool = False
+    vacuous: str = ""
     warnings: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     asked: int = 0

@@ -497,12 +497,14 @@ class Exploration:
         if is_whole and checker.model.view and is_fair_only_to_actions_of_next(checker.model.instance):
             return
         is_replaced = any(self.model.replaces_temporal(c.formula) for c in self._checks if c.formula)
+        has_liveness = is_replaced or may_need_fairness((c.formula for c in self._checks), self._system)
         doubt = check_fairness(
             checker.model.instance,
             partial(checker.some_states, COMPARED_STATES),
             self._resources,
             max_states if is_whole else None,
-            is_needed=is_whole or is_replaced or may_need_fairness(self._checks, self._system),
+            is_needed=is_whole or has_liveness,
+            has_liveness=has_liveness,
         )
         if doubt is None:
             return

@@ -8,24 +8,27 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from itertools import islice
+from textwrap import shorten
 from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.graph import NumberedEdges
-from tlaverify.models.modelcheck.liveness import LassoSearch
+from tlaverify.models.modelcheck.liveness import LassoSearch, bottom_components
 from tlaverify.models.modelcheck.machine_closure import (
     is_fair_only_to_actions_of_next,
     is_only_fairness,
     looks_machine_closed,
 )
 from tlaverify.models.modelcheck.resources import MemoryLimit, MemoryWatch, Resources
-from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
+from tlaverify.models.modelcheck.results import Coverage, Finding, Status
 from tlaverify.models.modelcheck.space import StateSpace
 from tlaverify.models.modelcheck.step_tests import StepTests
 from tlaverify.models.modelcheck.temporal import fairness_of
@@ -48,12 +51,16 @@ COMPARED_STATES: Final = 500
 _NO_BEHAVIOUR: Final = (
     "no behaviour satisfies the fairness conditions, so the specification implies every property"
 )
+_DEAD_END: Final = "a reachable state has no fair continuation"
+_SHOWN_WIDTH: Final = 200
+_MAX_ENDS: Final = 2_000
+"""The number of bottom components to search for a fair cycle.  Each search takes about a millisecond."""
 _NONE_FOUND: Final = "no fair behaviour was found"
 _OUTSIDE: Final = "an action under WF or SF is enabled in a state in which Next does not allow it"
 _TOO_LONG: Final = "it takes too long to check that Next allows each action under WF or SF"
 _FAULTS: Final = (_OUTSIDE, _TOO_LONG)
 """These are reported even if a behaviour is fair, or if no check needs the fairness."""
-_HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
+FAIRNESS_HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,22 +69,26 @@ class FairnessDoubt:
 
     is_fatal    whether the specification must not pass.  Otherwise the user gets a warning.
     is_certain  whether it is known that no behaviour is fair.
+    is_dead_end  whether some behaviours are fair, but none that passes through a certain reachable state.
     """
 
     reason: str
     is_fatal: bool
     is_certain: bool = False
+    is_dead_end: bool = False
 
     def make_finding(self, coverage: Coverage) -> Finding:
-        return Finding(Status.NOT_CHECKED, coverage, reason=self.reason, hints=(_HINT,))
+        return Finding(Status.NOT_CHECKED, coverage, reason=self.reason, hints=(FAIRNESS_HINT,))
 
     def make_warning(self) -> Diagnostic:
         notes = ("a property may hold vacuously",)
-        return Diagnostic("configuration", self.reason, severity="warning", notes=notes, hints=(_HINT,))
+        return Diagnostic(
+            "undecided-context", self.reason, severity="warning", notes=notes, hints=(FAIRNESS_HINT,)
+        )
 
 
-def may_need_fairness(checks: Iterable[Check], system: TransitionSystem) -> bool:
-    """Whether a check is more than a conjunction of state predicates, ``[]P`` and ``[][A]_v``."""
+def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem) -> bool:
+    """Whether a property is more than a conjunction of state predicates, ``[]P`` and ``[][A]_v``."""
 
     def is_safety(formula: Term) -> bool:
         if level_of(formula, system.definitions) is not Level.TEMPORAL:
@@ -87,7 +98,7 @@ def may_need_fairness(checks: Iterable[Check], system: TransitionSystem) -> bool
             return is_safety(open_bind(inner)[1])
         return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
 
-    return not all(is_safety(check.formula) for check in checks if check.formula is not None)
+    return not all(is_safety(formula) for formula in formulas if formula is not None)
 
 
 def check_fairness(
@@ -96,6 +107,8 @@ def check_fairness(
     resources: Resources,
     max_states: int | None = None,
     is_needed: bool = True,
+    *,
+    has_liveness: bool,
 ) -> FairnessDoubt | None:
     """Compare the fair actions with Next, and look for a fair behaviour.  None if there is no doubt.
 
@@ -103,6 +116,7 @@ def check_fairness(
     max_states   the limit of an exploration that has found all states.  Without it, the search is brief,
                  because the states may grow without end.
     is_needed    whether to search even if the comparison shows no fault.
+    has_liveness  whether a check rests on the fairness.  Then each state needs a fair continuation.
     """
     if looks_machine_closed(instance):
         return None
@@ -111,13 +125,21 @@ def check_fairness(
         return None
     if doubt is not None and doubt.reason == _TOO_LONG and instance.work.is_bounded:
         max_states = None  # the search would spend the iterations of all these states on the first one
+    dead_end = None
     try:
         found = _has_fair_behaviour(instance, max_states, resources)
+        if found is not False and has_liveness:
+            # Without a sign of a fault, a second exploration of the whole model is not worth its time.
+            dead_end = _find_dead_end(instance, max_states if doubt and doubt.is_fatal else None, resources)
     except MemoryLimit as limit_reached:
         is_fatal = max_states is not None or (doubt is not None and doubt.is_fatal)
         return FairnessDoubt(f"{_NONE_FOUND}, and {limit_reached}", is_fatal)
     if found is False:
         return FairnessDoubt(_NO_BEHAVIOUR, is_fatal=True, is_certain=True)
+    if dead_end is not None:
+        pairs = zip(instance.system.variables, dead_end, strict=True)
+        state = shorten(", ".join(f"{v.name} = {show_value(value)}" for v, value in pairs), _SHOWN_WIDTH)
+        return FairnessDoubt(f"{_DEAD_END} ({state})", is_fatal=True, is_dead_end=True)
     if found:  # other behaviours may still lack a fair continuation
         return replace(doubt, is_fatal=False) if doubt and doubt.reason in _FAULTS else None
     doubt = doubt or FairnessDoubt("Next does not list each action under WF or SF", is_fatal=False)
@@ -168,29 +190,71 @@ def _has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> 
 
 def _has_fair_behaviour(instance: Instance, max_states: int | None, resources: Resources) -> bool | None:
     """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states."""
-    limit, may_grow = max_states or _BRIEF_STATES, max_states is None
-    if may_grow:  # TLC may never reach these states, so a copy gets their departures
+    memory = MemoryWatch(resources.memory)
+    with suppress(NotExplored, OutOfSteps, RecursionError), _searching(instance, max_states) as own:
+        if max_states is None and is_fair_only_to_actions_of_next(own):  # a fair counter has no lasso
+            return True
+        space = StateSpace(own)
+        tests, fairness = StepTests(space), fairness_of(own)
+        for roots, edges, is_whole in _grow_graph(space, max_states, memory):
+            if LassoSearch(roots, edges, tests, memory.check).find(fairness) is not None:
+                return True
+            if is_whole and not own.reach.cut:
+                return False
+    return None
+
+
+def _find_dead_end(instance: Instance, max_states: int | None, resources: Resources) -> State | None:
+    """A reachable state from which no behaviour is fair; None if none was found.
+
+    Every state leads to a component that no step leaves, so only those need a fair cycle.  Other temporal
+    conjuncts than WF and SF are meant to rule out such states.
+    """
+    memory = MemoryWatch(resources.memory)
+    with suppress(NotExplored, OutOfSteps, RecursionError), _searching(instance, max_states) as own:
+        if not is_only_fairness(own) or not own.system.covers_all or is_fair_only_to_actions_of_next(own):
+            return None
+        space = StateSpace(own)
+        tests, fairness = StepTests(space), fairness_of(own)
+        fair: set[int] = set()
+        for _, edges, _ in _grow_graph(space, max_states, memory):
+            keys = [*edges.numbers]
+            for component in bottom_components(edges.following):
+                if own.reach.cut or len(fair) > _MAX_ENDS:
+                    return None
+                if (first := keys[min(component)]) not in fair:
+                    part = NumberedEdges()
+                    part.add([keys[number] for number in edges.following[state]] for state in component)
+                    if LassoSearch([first], part, tests, memory.check).find(fairness) is None:
+                        return space.state(first)
+                    fair.add(first)
+    return None
+
+
+@contextmanager
+def _searching(instance: Instance, max_states: int | None) -> Iterator[Instance]:
+    """The instance with a limit on its work.  The search leaves no trace in the user's exploration."""
+    if max_states is None:  # TLC may never reach these states, so a copy gets their departures
         original, instance = instance, instance.for_system(instance.system)
         instance.run.registers = dict(original.run.registers)
         instance.work.is_bounded = True
     was_cut = instance.reach.cut
     try:
-        with instance.allowing(_ITERATIONS_PER_STATE * limit + _SPARE_ITERATIONS):
-            if may_grow and is_fair_only_to_actions_of_next(instance):  # a fair counter has no lasso
-                return True
-            found = _search(StateSpace(instance), limit, MemoryWatch(resources.memory), may_grow)
-        return None if instance.reach.cut and not found else found
-    except (NotExplored, OutOfSteps, RecursionError):
-        return None
+        with instance.allowing(_ITERATIONS_PER_STATE * (max_states or _BRIEF_STATES) + _SPARE_ITERATIONS):
+            yield instance
     finally:
-        instance.reach.cut = was_cut  # this search does not make the exploration incomplete
+        instance.reach.cut = was_cut
 
 
-def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) -> bool | None:
-    """Grow the graph depth first, because that soon reaches a cycle or a final state."""
-    instance, tests = space.instance, StepTests(space)
-    fairness = fairness_of(instance)
-    initial = iter(instance.all_initial())
+def _grow_graph(
+    space: StateSpace, max_states: int | None, memory: MemoryWatch
+) -> Iterator[tuple[list[int], NumberedEdges, bool]]:
+    """Yield ever larger graphs: the initial states, the edges, and whether all states are expanded.
+
+    The graph grows depth first, because that soon reaches a cycle or a final state.
+    """
+    limit, may_grow = max_states or _BRIEF_STATES, max_states is None
+    initial = iter(space.instance.all_initial())
     edges = NumberedEdges()
     roots: list[int] = []
     stack: list[int] = []
@@ -211,13 +275,9 @@ def _search(space: StateSpace, limit: int, memory: MemoryWatch, may_grow: bool) 
                 others = [after for after in space.successors(key) if after != key]
                 edges.add([(key, *others)])
                 stack += others
-        if not roots:
-            return None
-        search = LassoSearch(roots, edges, tests, memory.check)
-        if search.find(fairness) is not None:
-            return True
-        if len(edges.following) < size:
-            return None if has_gaps else False
-        if size > limit:
-            return None
+        has_ended = len(edges.following) < size
+        if roots:
+            yield roots, edges, has_ended and not has_gaps
+        if has_ended or size > limit:
+            return
         size *= _GROWTH

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import chain
 from typing import Final
 
@@ -16,15 +15,7 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
-from tlaverify.models.modelcheck.fairness import (
-    COMPARED_STATES,
-    FairnessDoubt,
-    check_fairness,
-    may_need_fairness,
-)
-from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
-from tlaverify.models.modelcheck.resources import Resources
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
@@ -38,7 +29,6 @@ Two show most races, and quorums that differ from the whole set need three.
 """
 _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
-_MAX_INITIAL_ITERATIONS: Final = 100_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,55 +150,3 @@ def _rank_finding(finding: Finding) -> tuple[bool, ...]:
         finding.status is not Status.NOT_CHECKED,
         not finding.failed,
     )
-
-
-def check_fairness_of_small_instances(
-    system: TransitionSystem, proved: Iterable[Check], resources: Resources
-) -> FairnessDoubt | None:
-    """The first doubt about the fairness.  It is fatal only if it is so for all sizes.
-
-    If no proof rests on the fairness, only a certain doubt counts.
-    """
-    is_needed = may_need_fairness(proved, system)
-
-    def check(instance: Instance) -> FairnessDoubt | None:
-        doubt = check_fairness(instance, lambda: instance.explore(COMPARED_STATES).states, resources)
-        return doubt if doubt and (is_needed or doubt.is_certain) else None
-
-    def check_size(size: int) -> list[FairnessDoubt | None]:
-        try:
-            return [*map(check, small_instances(system, size)[:1])]
-        except NotExplored:
-            return []
-
-    doubts = [doubt for size in SIZES if system.fairness for doubt in check_size(size)]
-    if not doubts and is_needed and system.fairness and not looks_machine_closed(Instance(system, {})):
-        return FairnessDoubt("there is no small instance in which to check the fairness", is_fatal=False)
-    if (first := next(filter(None, doubts), None)) is None:
-        return None
-    is_fatal = all(doubt and doubt.is_fatal for doubt in (*doubts, *check_size(1)))
-    where = "in small instances" if is_fatal else "in some small instances"
-    return replace(first, reason=f"{where}, {first.reason}", is_fatal=is_fatal)
-
-
-def lacks_initial_state(system: TransitionSystem) -> bool:
-    """Whether there are small instances, and none of them is found to have an initial state.
-
-    Of an infinite set, only a few elements are tried.
-    """
-    tried = False
-    for size in (*SIZES, 1):
-        instances: Iterable[Instance] = ()
-        with suppress(NotExplored):
-            instances = small_instances(system, size)
-        for instance in instances:
-            instance.allow(_MAX_INITIAL_ITERATIONS)
-            try:
-                if next(instance.initial(), None) is not None:
-                    return False
-            except (NotExplored, OutOfSteps, RecursionError):
-                return False
-            finally:
-                instance.allow(None)
-            tried = True
-    return tried

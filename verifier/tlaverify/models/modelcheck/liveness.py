@@ -405,6 +405,14 @@ class _Product:
         return tuple(compress(targets, map(set(allowed).__contains__, following)))
 
 
+def bottom_components(edges: _Edges) -> Iterator[list[int]]:
+    """The strongly connected components that have a cycle, and that no edge leaves."""
+    for component in _components(edges, lambda _: None):
+        inside = set(component)
+        if all(inside.issuperset(edges[node]) for node in component):
+            yield component
+
+
 def _components(edges: _Edges, count: Callable[[int], None]) -> Iterator[list[int]]:
     """The strongly connected components that have a cycle.  A node without an entry has no edges."""
     finished = len(edges) + 1

@@ -5,7 +5,7 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
@@ -117,11 +117,8 @@ def specifications(module: ModuleInfo) -> tuple[str, ...]:
     out = []
     for name, entry in module.exports.items():
         if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.TEMPORAL:
-            try:
-                _parts(module, ref(entry.definition.symbol), _place(module, entry))
-            except DiagnosticError:
-                continue
-            out.append(name)
+            is_specification = _is_specification(module, ref(entry.definition.symbol), _place(module, entry))
+            out += [name] if is_specification else []
     return tuple(out)
 
 
@@ -144,11 +141,42 @@ def read_claim(module: ModuleInfo, theorem: TheoremUnit) -> Claim | None:
         if not is_builtin(inner, "[]") or level_of(inner.args[0], module.definitions) > Level.STATE:
             return None
         invariants.append(inner.args[0])
-    try:
-        _parts(module, sides[0], theorem.place)
-    except DiagnosticError:
+    if not _is_specification(module, sides[0], theorem.place):
         return None
     return Claim(theorem, sides[0], conjunction(invariants))
+
+
+def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) -> TransitionSystem | None:
+    """The specification among the premises of a theorem, with any WF and SF beside it; None without one.
+
+    Other premises are made for the sake of an argument.  So is ``Inv /\\ [][Next /\\ ~A]_v``, unless the
+    module gives no specification a name.
+    """
+    parts = list(premises)
+    named = [part for part in parts if _is_specification(module, part, place)][:1]
+    if named:
+        parts = [*named, *(part for part in parts if _is_fairness(module, part))]
+    whole = conjunction(parts)
+    if not named and (not _is_specification(module, whole, place) or specifications(module)):
+        return None
+    return _read(module, _shown(module, whole), whole, place)
+
+
+def _is_specification(module: ModuleInfo, term: Term, place: Place) -> bool:
+    try:
+        _parts(module, term, place)
+    except DiagnosticError:
+        return False
+    return True
+
+
+def _is_fairness(module: ModuleInfo, term: Term) -> bool:
+    inner = unfold_head(term, module.definitions)
+    if isinstance(inner, Bind):
+        return inner.binder is Binder.FORALL and _is_fairness(module, inner.body)
+    if is_builtin(inner, "/\\"):
+        return all(_is_fairness(module, part) for part in inner.args)
+    return is_builtin_of(inner, ("WF_", "SF_"))
 
 
 def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 
+from tlaverify.check.session.results import MAY_BE_VACUOUS, doubts_vacuity
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
@@ -23,7 +24,7 @@ def title(report: InferReport) -> str:
 
 def table_lines(report: InferReport, width: int) -> Iterator[str]:
     """The title, a row for each check, the assumptions of the proofs, and hints."""
-    yield title(report) + (" (interrupted)" if report.interrupted else "")
+    yield title(report) + (" (interrupted)" if report.interrupted else _mention_vacuity(report))
     origins = _assumptions(report)
     numbers = {formula: number for number, formula in enumerate(origins, 1)}
     rows = [(a.check.name, summary(a, numbers)) for a in report.answers]
@@ -46,8 +47,13 @@ def success_line(report: InferReport) -> str:
         text += f", {explored} settled by exploration"
     assumed = _assumptions(report)
     text += f", under {plural(len(assumed), 'assumption')}" if assumed else ""
+    text += _mention_vacuity(report)
     partial = [c for a in selected if (c := a.finding.coverage).states and not c.complete]
     return f"{text}; only {partial[0].extent} were explored" if partial else text
+
+
+def _mention_vacuity(report: InferReport) -> str:
+    return MAY_BE_VACUOUS if doubts_vacuity(report.warnings) else ""
 
 
 def _assumptions(report: InferReport) -> dict[Term, str]:

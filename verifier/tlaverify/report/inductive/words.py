@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
+from tlaverify.check.session.results import MAY_BE_VACUOUS, doubts_vacuity
 from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
@@ -58,14 +59,15 @@ def summary(table: InductionTable) -> str:
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),
         Inductiveness.STEP_ONLY: "every step preserves the invariant, but no initial state was checked",
-        Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",
+        Inductiveness.VACUOUS: f"the invariant is inductive, but {table.vacuous}",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
         Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
         Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
-    return f"{conclusion} ({_count_cells(table)})"
+    doubt = MAY_BE_VACUOUS if table.passes and doubts_vacuity(table.warnings) else ""
+    return f"{conclusion} ({_count_cells(table)}){doubt}"
 
 
 def _count_cells(table: InductionTable) -> str:
@@ -207,7 +209,7 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.STEP_ONLY:
         return NextStep("define the real initial predicate as Init, or name it with --init")
     if conclusion is Inductiveness.VACUOUS:
-        return NextStep("check that some state satisfies the initial predicate")
+        return NextStep("check that some behaviour satisfies the specification")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:
         return NextStep("correct the specification or the TLC configuration, or name another with --config")
     if conclusion is Inductiveness.INTERRUPTED:

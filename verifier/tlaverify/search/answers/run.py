@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.vacuity import VacuityCheck
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.turns import (
     BudgetSpent,
@@ -36,22 +37,17 @@ from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof, contradiction
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
-from tlaverify.models.modelcheck.instances import (
-    check_fairness_of_small_instances,
-    check_small_instances,
-    lacks_initial_state,
-)
+from tlaverify.models.modelcheck.fairness import may_need_fairness
+from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
     DEADLOCK,
     EVALUATION,
-    FAIRNESS,
     INITIAL,
     Check,
     CheckKind,
-    Coverage,
     Finding,
     Status,
     Violation,
@@ -672,14 +668,13 @@ class _Session:
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._exploration is not None and self._exploration.coverage.states
         if not explored and INITIAL not in self._list_problems():
-            if lacks_initial_state(system):
-                why = "none was found in small instances, so the proofs may be vacuous"
-                self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
-            elif doubt := check_fairness_of_small_instances(system, self._proofs, self._options.resources):
-                if doubt.is_fatal:
-                    self._vacuity[FAIRNESS] = doubt.make_finding(Coverage())
-                else:
-                    self._warn([doubt.make_warning()])
+            vacuity = VacuityCheck(self._prover.options, self._prover.pool, resources=self._options.resources)
+            found = vacuity.check(None, system, may_need_fairness((c.formula for c in self._proofs), system))
+            if found and found.is_evidence:
+                finding = Finding(Status.NOT_CHECKED, reason=found.reason, hints=(found.hint,))
+                self._vacuity[found.lacking] = finding
+            elif found:
+                self._warn([found.describe(system.name, system.place)])
         if INITIAL not in self._list_problems():
             self._warn(tuple(idle_actions(system)))
 
