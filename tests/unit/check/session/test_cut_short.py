@@ -26,7 +26,7 @@ def test_a_model_of_a_few_instances_is_no_model_of_the_context(tmp_path: Path) -
     (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
     assert any(a.name == "horizon" and a.outcome and a.outcome.answer is Answer.SAT for a in result.attempts)
     assert isinstance(result.verdict, Unknown) and "counterexample" not in result.verdict.reason
-    (grounds,) = check_consistency(contexts, Options(jobs=1), None, {}).values()
+    (grounds,) = check_consistency(contexts, Options(jobs=1), None).values()
     assert "budget" in grounds.cut_short
 
 
@@ -48,7 +48,7 @@ def test_a_model_of_the_numeric_part_is_no_model_of_the_context(tmp_path: Path) 
     (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
     satisfied = [a.encoding for a in result.attempts if a.outcome and a.outcome.answer is Answer.SAT]
     assert any(encoding.startswith("numeric") for encoding in satisfied)
-    (grounds,) = check_consistency(contexts, Options(jobs=1), None, {}).values()
+    (grounds,) = check_consistency(contexts, Options(jobs=1), None).values()
     assert "budget" in grounds.cut_short
 
 

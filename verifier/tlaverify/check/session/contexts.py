@@ -166,7 +166,8 @@ def _check_premises(
     """Each theorem with a proof that is or may be vacuous.  A cached module was checked when it was read."""
     if module.info is None:
         return
-    units, rests_on, systems = _theorems(module), _list_assumptions(module, assumed), {}
+    units, rests_on = _theorems(module), _list_assumptions(module, assumed)
+    systems: dict[Term, TransitionSystem] = {}
     theorems = [t for t in module.known if t.outline.id in units and t.outline.id not in t.omitted]
     premises = {
         name: _read_premises(*units[name], rests_on[name], systems)
