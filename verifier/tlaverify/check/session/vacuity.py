@@ -47,7 +47,7 @@ from tlaverify.models.modelcheck.instances import SIZES
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import ASSUMPTIONS, FAIRNESS, INITIAL, Check
-from tlaverify.models.states.assuming import conditions, continuations
+from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.explore import State
@@ -193,10 +193,8 @@ class VacuityCheck:
         has_instance  whether a small instance is an example in which these sets are not empty.
         """
         facts, definitions = context.hypotheses, context.definitions
-        nonempty = {
-            assume(negation(builtin("=", ref(s), EMPTY)), definitions): s
-            for s in list_sets(facts, definitions)
-        }
+        used_as_sets = deeply(partial(list_sets, facts, definitions))
+        nonempty = {assume(negation(builtin("=", ref(s), EMPTY)), definitions): s for s in used_as_sets}
         while facts:
             wanted = [*nonempty, *facts]
             example = replace(context, hypotheses=tuple(wanted))
@@ -231,8 +229,9 @@ class VacuityCheck:
         hint = "check that some state satisfies the initial predicate"
         if not found.is_evidence and not _lacks_initial_state(system):
             return Vacuity(UNDECIDED, INITIAL, (), "no initial state was found", hint)
-        reason = found.reason or "no state satisfies the initial predicate"
-        return Vacuity(VACUOUS, INITIAL, (), reason, hint)
+        if found.code == VACUOUS:
+            return replace(found, lacking=INITIAL, facts=())
+        return Vacuity(VACUOUS, INITIAL, (), "no state satisfies the initial predicate", hint)
 
     def _check_fairness(self, system: TransitionSystem, is_needed: bool) -> Vacuity | None:
         """A doubt is evidence only if all sizes show it.  A safety proof needs only some fair behaviour."""
@@ -242,7 +241,10 @@ class VacuityCheck:
                 instance = small_instances(system, size)[0]
                 states = partial(_list_states, instance)
                 doubt = check_fairness(instance, states, self._resources, has_liveness=is_needed)
-                yield doubt if doubt and (is_needed or doubt.is_certain) else None
+                if doubt is None or not (is_needed or doubt.is_certain):
+                    yield None
+                else:  # an undecided ASSUME may exclude this instance
+                    yield replace(doubt, is_fatal=doubt.is_fatal and _satisfies_assumptions(instance))
 
         if not system.fairness or looks_machine_closed(Instance(system, {})):
             return None
@@ -316,11 +318,17 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
 
 
 def _has_constants(system: TransitionSystem, sets: Sequence[Symbol]) -> bool:
-    """Whether all assumptions are known to be true in a small instance."""
-    for instance in _list_instances(system, sets):
-        with suppress(*_UNEXPLORED):
-            if conditions(instance) == tuple(continuations(system)):
-                return True
+    return any(map(_satisfies_assumptions, _list_instances(system, sets)))
+
+
+def _satisfies_assumptions(instance: Instance) -> bool:
+    """Whether all assumptions are known to be true, apart from the AXIOMs without constants."""
+    system = instance.system
+    needed = _without_axioms(initiation(system, builtin("FALSE"))).hypotheses
+    facts = tuple(fact for fact in system.assumptions if fact.hypothesis in needed)
+    about_constants = Instance(replace(system, assumptions=facts, fairness=()), instance.constants)
+    with suppress(*_UNEXPLORED):
+        return not conditions(about_constants)
     return False
 
 

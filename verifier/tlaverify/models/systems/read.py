@@ -6,6 +6,7 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
@@ -159,7 +160,9 @@ def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) ->
     whole = conjunction(parts)
     if not named and (not _is_specification(module, whole, place) or specifications(module)):
         return None
-    return _read(module, _shown(module, whole), whole, place)
+    with suppress(DiagnosticError):
+        return _read(module, _shown(module, whole), whole, place)
+    return None
 
 
 def _is_specification(module: ModuleInfo, term: Term, place: Place) -> bool:

@@ -189,8 +189,9 @@ class _ModuleRepairer:
             self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
         run, theorems = self._check_whole_text(version)
-        if run.contradictory and version.text != original.text:
-            self._note("the repair was discarded, because its proof rests on contradictory assumptions")
+        if (run.contradictory or run.vacuous) and version.text != original.text:
+            why = "rests on contradictory assumptions" if run.contradictory else "is vacuous"
+            self._note(f"the repair was discarded, because its proof {why}")
             errors = tuple(d for d in run.diagnostics if d.severity == "error")
             return replace(unchanged, errors=errors, notes=(*self._notes,))
         finished = self._test_models(self._models, theorems)
