@@ -23,9 +23,9 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.checker import ModelChecker
-from tlaverify.models.modelcheck.instances import SIZES, check_small_instances
+from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
-from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.tlc.apply_record import apply_record

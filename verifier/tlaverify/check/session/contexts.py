@@ -142,7 +142,7 @@ def _read_premises(
 ) -> _Premises:
     """systems: those that other theorems have, by their formulas.  Their small instances are cached."""
     from tlaverify.explain.vacuity.contradiction import context_of_module, list_antecedents
-    from tlaverify.models.modelcheck.fairness import may_need_fairness
+    from tlaverify.models.modelcheck.machine_closure import may_need_fairness
     from tlaverify.models.systems.read import read_premises
 
     assumptions = context_of_module(theorem, f"{module.name}!{theorem.id}", assumed)

@@ -42,13 +42,11 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
-from tlaverify.models.modelcheck.fairness import COMPARED_STATES, FAIRNESS_HINT, FairnessDoubt, check_fairness
-from tlaverify.models.modelcheck.instances import SIZES
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import ASSUMPTIONS, FAIRNESS, INITIAL, Check
 from tlaverify.models.states.assuming import conditions
-from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
@@ -235,19 +233,26 @@ class VacuityCheck:
 
     def _check_fairness(self, system: TransitionSystem, is_needed: bool) -> Vacuity | None:
         """A doubt is evidence only if all sizes show it.  A safety proof needs only some fair behaviour."""
+        if not system.fairness or looks_machine_closed(Instance(system, {})):
+            return None
+        # Importing the model checker takes a tenth of the time of a small proof, and few proofs get here.
+        from tlaverify.models.modelcheck.fairness import (
+            COMPARED_STATES,
+            FAIRNESS_HINT,
+            FairnessDoubt,
+            check_fairness,
+        )
 
         def check_size(size: int) -> Iterator[FairnessDoubt | None]:
             with suppress(*_UNEXPLORED):
                 instance = small_instances(system, size)[0]
-                states = partial(_list_states, instance)
+                states = partial(_list_states, instance, COMPARED_STATES)
                 doubt = check_fairness(instance, states, self._resources, has_liveness=is_needed)
                 if doubt is None or not (is_needed or doubt.is_certain):
                     yield None
                 else:  # an undecided ASSUME may exclude this instance
                     yield replace(doubt, is_fatal=doubt.is_fatal and _satisfies_assumptions(instance))
 
-        if not system.fairness or looks_machine_closed(Instance(system, {})):
-            return None
         doubts = [doubt for size in SIZES for doubt in check_size(size)]
         if not doubts and is_needed:
             reason = "there is no small instance in which to check the fairness"
@@ -300,8 +305,8 @@ def _test_fact(fact: Hypothesis, context: Obligation) -> SearchOutcome:
     return deeply(partial(falsify_claim, claim, _AXIOM_STEPS, (1, 2, 2, 3)))
 
 
-def _list_states(instance: Instance) -> Sequence[State]:
-    return instance.explore(COMPARED_STATES).states
+def _list_states(instance: Instance, limit: int) -> Sequence[State]:
+    return instance.explore(limit).states
 
 
 def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterator[Instance]:

@@ -27,9 +27,9 @@ from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checkpoint_file import CheckpointFile
 from tlaverify.models.modelcheck.cluster import RemoteModel
 from tlaverify.models.modelcheck.decision import Proof
-from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness, may_need_fairness
+from tlaverify.models.modelcheck.fairness import COMPARED_STATES, check_fairness
 from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
-from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next
+from tlaverify.models.modelcheck.machine_closure import is_fair_only_to_actions_of_next, may_need_fairness
 from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.models.modelcheck.reduction import with_level_variable, without_large_symmetry
 from tlaverify.models.modelcheck.replicas import compute_chunk, pack_model

@@ -8,7 +8,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from itertools import islice
@@ -17,8 +17,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.term import Bind, Binder, Bound, Level, Term, builtin, is_builtin, is_builtin_of
-from tlaverify.language.semantics.levels import level_of
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.graph import NumberedEdges
 from tlaverify.models.modelcheck.liveness import LassoSearch, bottom_components
@@ -35,7 +34,6 @@ from tlaverify.models.modelcheck.temporal import fairness_of
 from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
-from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _FIRST_STATES: Final = 64
@@ -85,20 +83,6 @@ class FairnessDoubt:
         return Diagnostic(
             "undecided-context", self.reason, severity="warning", notes=notes, hints=(FAIRNESS_HINT,)
         )
-
-
-def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem) -> bool:
-    """Whether a property is more than a conjunction of state predicates, ``[]P`` and ``[][A]_v``."""
-
-    def is_safety(formula: Term) -> bool:
-        if level_of(formula, system.definitions) is not Level.TEMPORAL:
-            return True
-        inner = unfold_head(formula, system.definitions)
-        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
-            return is_safety(open_bind(inner)[1])
-        return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
-
-    return not all(is_safety(formula) for formula in formulas if formula is not None)
 
 
 def check_fairness(

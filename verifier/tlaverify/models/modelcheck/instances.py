@@ -17,16 +17,11 @@ from tlaverify.models.modelcheck.checker import ModelChecker
 from tlaverify.models.modelcheck.checks import not_checked
 from tlaverify.models.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.models.modelcheck.results import Check, Coverage, Finding, Status
-from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.systems.system import TransitionSystem
 
-SIZES: Final = (2, 3)
-"""The numbers of elements in the constant sets of small instances.
-
-Two show most races, and quorums that differ from the whole set need three.
-"""
 _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
 

@@ -5,7 +5,7 @@ Source: L. Lamport, "Specifying Systems", section 8.9.2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.binders import exists, open_bind
@@ -17,22 +17,38 @@ from tlaverify.kernel.term import (
     Binder,
     Bound,
     Kind,
+    Level,
     Symbol,
     Term,
     builtin,
     is_builtin,
     is_builtin_of,
 )
+from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.actions import disjuncts
-from tlaverify.models.systems.system import Action
+from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 
 _GroundCall: TypeAlias = "tuple[Symbol, Value]"
 """An action's definition, and the tuple of its arguments."""
 _MAX_ARGUMENTS: Final = 100
+
+
+def may_need_fairness(formulas: Iterable[Term | None], system: TransitionSystem) -> bool:
+    """Whether a property is more than a conjunction of state predicates, ``[]P`` and ``[][A]_v``."""
+
+    def is_safety(formula: Term) -> bool:
+        if level_of(formula, system.definitions) is not Level.TEMPORAL:
+            return True
+        inner = unfold_head(formula, system.definitions)
+        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+            return is_safety(open_bind(inner)[1])
+        return is_builtin_of(inner, ("/\\", "[]")) and all(map(is_safety, inner.args))
+
+    return not all(is_safety(formula) for formula in formulas if formula is not None)
 
 
 def looks_machine_closed(

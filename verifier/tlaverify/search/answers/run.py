@@ -37,8 +37,8 @@ from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.modelcheck.decision import Proof, contradiction
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
-from tlaverify.models.modelcheck.fairness import may_need_fairness
 from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.machine_closure import may_need_fairness
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import (
     ASSERTIONS,

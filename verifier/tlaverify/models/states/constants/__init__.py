@@ -4,6 +4,6 @@
 sort (``sorts``), its uses (``uses``), the ASSUMEs (``assumed``) and a TLC configuration (``modelled``).
 """
 
-from tlaverify.models.states.constants.choose import are_satisfiable, small_instances
+from tlaverify.models.states.constants.choose import SIZES, are_satisfiable, small_instances
 
-__all__ = ["are_satisfiable", "small_instances"]
+__all__ = ["SIZES", "are_satisfiable", "small_instances"]

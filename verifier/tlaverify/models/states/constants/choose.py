@@ -25,6 +25,11 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 
+SIZES: Final = (2, 3)
+"""The numbers of elements in the constant sets of small instances.
+
+Two show most races, and quorums that differ from the whole set need three.
+"""
 _MAX_CHECKS: Final = 10_000
 _UNDECIDED_COST: Final = 100
 """Cost of an undecided ASSUME against ``_MAX_CHECKS``: the evaluator may have used all its steps on it."""
