@@ -182,7 +182,8 @@ def _check_premises(
     vacuity = VacuityCheck(
         options, pool, max((r.work for r in results if r.proved and r.id in ids), default=0)
     )
-    for name in sorted(premises, key=lambda name: -len(rests_on[name])):
+    # A specification offers small instances, and an example for many assumptions serves for fewer.
+    for name in sorted(premises, key=lambda name: (premises[name].system is None, -len(rests_on[name]))):
         own = premises[name]
         if found := vacuity.check(own.assumptions, own.system, own.needs_fairness):
             yield name, own, found

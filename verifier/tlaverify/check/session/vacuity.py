@@ -66,6 +66,8 @@ _SHARES: Final = (0.1, 0.3, 1.0)
 """The shares of the portfolio's budget for the last search.  It gets as much work as the proof took."""
 _AXIOM_STEPS: Final = 20_000
 """The evaluator's steps for each AXIOM: about 50 ms."""
+_LARGE_SIZE: Final = 6
+"""With a faulty process, ``N > 3 * F`` needs four processes, and ``N > 5 * F`` six."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
 _UNEXPLORED: Final = (NotExplored, OutOfSteps, DiagnosticError, RecursionError)
 
@@ -313,8 +315,8 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
     """The TLC model's constants and small ones, if no ASSUME is false and none of the sets is empty."""
 
     def list_candidates() -> Iterator[Instance]:
-        with suppress(*_UNEXPLORED):  # a search that fails for one size takes as long for the next
-            for size in (*SIZES, 1):
+        for size in (*SIZES, 1, _LARGE_SIZE):
+            with suppress(*_UNEXPLORED):
                 yield from small_instances(system, size, explores=False)
         if isinstance(system, SystemWithExamples) and system.examples:
             yield Instance(system, {**system.examples, **system.atoms})
