@@ -40,7 +40,7 @@ PLAIN = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE"
         ("08*", "Sync.tla", 11, "TLCFP depends on the run of TLC"),
         ("09*", "Probe.cfg", 11, 'whether "none" = 0'),
         ("09*", "Probe_early.cfg", 11, 'whether "none" = 0'),
-        ("11*", "Ferry.tla", 0, "NeverAcross true"),
+        ("11*", "Ferry.tla", 11, "NeverAcross true"),  # but only because at = 1 has no fair continuation
         ("12*", "Search.tla", 0, "all 41 states"),
         ("12*", "Rules.tla", 0, "all 20 states"),
         ("13*", "Steps.tla", 0, "all 101 states"),

@@ -182,9 +182,11 @@ def _check_premises(
     vacuity = VacuityCheck(
         options, pool, max((r.work for r in results if r.proved and r.id in ids), default=0)
     )
-    # A specification offers small instances, and an example for many assumptions serves for fewer.
-    for name in sorted(premises, key=lambda name: (premises[name].system is None, -len(rests_on[name]))):
+    # An example for many assumptions serves for fewer, and any specification can supply it.
+    for name in sorted(premises, key=lambda name: -len(rests_on[name])):
         own = premises[name]
+        if own.assumptions is not None and own.system is None and systems:
+            vacuity.check_assumptions(own.assumptions, next(iter(systems.values())))
         if found := vacuity.check(own.assumptions, own.system, own.needs_fairness):
             yield name, own, found
 

@@ -162,7 +162,7 @@ class VacuityCheck:
                 return replace(found, facts=own) if own else None
         found = self._test_axioms(context)
         if not (found and found.is_evidence):
-            has_instance = partial(_has_constants, system) if system else lambda _: False
+            has_instance = partial(_has_constants, system, asked)
             found = self._satisfy(_without_axioms(context), has_instance) or found
         self._assumptions[asked] = found
         return found
@@ -324,7 +324,11 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
     return (i for i in list_candidates() if all(i.constants.get(s) != frozenset() for s in sets))
 
 
-def _has_constants(system: TransitionSystem, sets: Sequence[Symbol]) -> bool:
+def _has_constants(
+    system: TransitionSystem | None, asked: frozenset[Term | Sequent], sets: Sequence[Symbol]
+) -> bool:
+    if system is None or not asked <= {fact.hypothesis.statement for fact in system.assumptions}:
+        return False
     return any(map(_satisfies_assumptions, _list_instances(system, sets)))
 
 
