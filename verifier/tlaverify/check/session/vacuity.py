@@ -247,13 +247,11 @@ class VacuityCheck:
 
         def check_size(size: int) -> Iterator[FairnessDoubt | None]:
             with suppress(*_UNEXPLORED):
-                instance = small_instances(system, size)[0]
-                states = partial(_list_states, instance, COMPARED_STATES)
-                doubt = check_fairness(instance, states, self._resources, has_liveness=is_needed)
-                if doubt is None or not (is_needed or doubt.is_certain):
-                    yield None
-                else:  # an undecided ASSUME may exclude this instance
-                    yield replace(doubt, is_fatal=doubt.is_fatal and _satisfies_assumptions(instance))
+                # An instance that an undecided ASSUME may exclude is neither an example nor evidence.
+                if _satisfies_assumptions(instance := small_instances(system, size)[0]):
+                    states = partial(_list_states, instance, COMPARED_STATES)
+                    doubt = check_fairness(instance, states, self._resources, has_liveness=is_needed)
+                    yield doubt if doubt and (is_needed or doubt.is_certain) else None
 
         doubts = [doubt for size in SIZES for doubt in check_size(size)]
         if not doubts and is_needed:

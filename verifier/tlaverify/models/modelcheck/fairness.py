@@ -112,7 +112,7 @@ def check_fairness(
     dead_end = None
     try:
         found = _has_fair_behaviour(instance, max_states, resources)
-        if found is not False and has_liveness:
+        if found is not False and has_liveness and (doubt or max_states):
             # Without a sign of a fault, a second exploration of the whole model is not worth its time.
             dead_end = _find_dead_end(instance, max_states if doubt and doubt.is_fatal else None, resources)
     except MemoryLimit as limit_reached:
