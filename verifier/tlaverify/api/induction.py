@@ -88,6 +88,7 @@ def inductive(
     fixed_constants: bool = False,
     only: Sequence[str] = (),
     fail_fast: bool = False,
+    may_guess: bool = True,
     job: Job | None = None,
 ) -> InductiveResult:
     """Check whether the conjunction of the invariants and the lemmas is inductive.
@@ -100,6 +101,7 @@ def inductive(
                 Without it, cells that hold for all constants that the module allows may stay unproved.
     on_cells    is called with the unfinished table whenever a query has ended.
     on_counterexample  is called with each false cell as soon as it is found.
+    may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
 
     The other arguments are those of ``verify inductive``.
     """
@@ -133,6 +135,7 @@ def inductive(
         wants_proof=proof_file is not None,
         only=(only,) if isinstance(only, str) else tuple(only),
         fail_fast=fail_fast,
+        may_guess=may_guess,
         on_counterexample=on_counterexample,
     )
     if caches is not None:

@@ -1,12 +1,62 @@
-"""Say for which sizes a proof holds."""
+"""Say for which constants a proof holds."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from tlaverify.explain.layout import enumerated
+from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin
+from tlaverify.language.semantics.printing import ONE_LINE, show
+
+_MAX_PAIRS: Final = 2
+"""More formulas ``A # B`` than this become one list of distinct constants."""
 
 
-def describe_sizes(fixed: Sequence[str], otherwise: str = "constants of every size") -> str:
-    """``for N = 2``, from the phrases of ``constants.sizes.list_fixed_sizes``."""
-    return f"for {enumerated(fixed) if fixed else otherwise}"
+def describe_sizes(
+    fixed: Sequence[str], guesses: Sequence[Term] = (), otherwise: str = "constants of every size"
+) -> str:
+    r"""``for N = 2``, or ``for every nonempty Node with Nil \notin Node``.
+
+    fixed    the phrases of ``constants.sizes.list_fixed_sizes``.
+    guesses  the assumptions that only the TLC model suggests.  Each is named.
+    """
+    adjectives: dict[str, list[str]] = {}
+    conditions: list[Term] = []
+    for guess in guesses:
+        if found := _find_adjective(guess):
+            adjectives.setdefault(found[0], []).append(found[1])
+        else:
+            conditions.append(guess)
+    phrases = [*fixed, *(f"every {' '.join(sorted(words))} {name}" for name, words in adjectives.items())]
+    if not conditions:
+        return f"for {enumerated(phrases) if phrases else otherwise}"
+    return f"for {enumerated(phrases or ['all constants'])} with {enumerated(_show_conditions(conditions))}"
+
+
+def _find_adjective(guess: Term) -> tuple[str, str] | None:
+    """The name of a constant and a word for it, such as ``Node`` and ``nonempty``."""
+    if not isinstance(guess, Apply):
+        return None
+    for term in _list_sides(guess) or guess.args:
+        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args:
+            words: dict[Term, str] = {
+                builtin("~", builtin("=", term, builtin("{}"))): "nonempty",
+                builtin("<", Num(0), term): "positive",
+            }
+            if word := "finite" if guess.op.name == "IsFiniteSet" else words.get(guess):
+                return term.op.name, word
+    return None
+
+
+def _show_conditions(conditions: Sequence[Term]) -> list[str]:
+    pairs = [c for c in conditions if _list_sides(c) and builtin("<<>>") not in _list_sides(c)]
+    if len(pairs) <= _MAX_PAIRS:
+        return [show(condition, ONE_LINE) for condition in conditions]
+    names = dict.fromkeys(show(side, ONE_LINE) for pair in pairs for side in _list_sides(pair))
+    return [*(show(c, ONE_LINE) for c in conditions if c not in pairs), f"distinct {', '.join(names)}"]
+
+
+def _list_sides(formula: Term) -> tuple[Term, ...]:
+    """The operands of ``a # b``; none for another formula."""
+    return formula.args[0].args if is_builtin(formula, "~") and is_builtin(formula.args[0], "=") else ()

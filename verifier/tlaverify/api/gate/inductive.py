@@ -101,6 +101,7 @@ def check_inductive(selection: InductiveSelection, gate: Gate, observer: GateObs
                 configuration=record.model.config,
                 overrides=record.model,
                 fixed_constants=record.fixed_constants,
+                may_guess=False,
                 job=Job(replace(gate.options, fail_fast=False), gate.folders.roots, on_progress=progress),
             )
         if result.interrupted:

@@ -72,7 +72,8 @@ class Printer:
             if answer.check in self._postponed:
                 self._print_answer(answer)
         if console.quiet and report.conclusion is Conclusion.HOLDS:
-            if alone or any(warning.severity == "warning" for warning in report.warnings):
+            is_guessed = any(attempt.guesses for attempt in report.proofs.values())
+            if alone or is_guessed or any(warning.severity == "warning" for warning in report.warnings):
                 console.conclude([success_line(report)])
             return
         self._section(table_lines(report, console.text_width))

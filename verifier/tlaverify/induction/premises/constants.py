@@ -25,7 +25,6 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.values import Boolean, Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
@@ -35,7 +34,7 @@ class Strength(Enum):
     """How much an assumption keeps of the model, beyond the types that every search has."""
 
     CHOICE = auto()
-    """``Mode = "fast"`` or ``Node # {}``.  It bounds no size, so an answer may rest on it."""
+    """``Mode = "fast"`` or ``Node # {}``.  An answer may rest on it, if no ASSUME allows more."""
     ORDER = auto()
     """``Count <= Limit`` may be intended, or may hide a bug.  So a report only offers it.
 
@@ -51,6 +50,7 @@ class ModelConstants:
     checks         the conjunction of the model's checks.
     make_problems  returns the problems of the invariants under some assumptions.
     proves         makes a quick attempt to prove an obligation.
+    may_guess      if false, only the ASSUMEs of instantiated modules are proposed.
     """
 
     def __init__(
@@ -59,11 +59,14 @@ class ModelConstants:
         checks: Term,
         make_problems: Callable[[tuple[Term, ...]], Iterable[Problem]],
         proves: Callable[[Obligation], bool],
+        may_guess: bool,
     ) -> None:
         self._system, self._checks, self._make_problems = system, checks, make_problems
         self._values: Final = system.examples if isinstance(system, SystemWithExamples) else {}
         self._filter: Final = (
-            AssumptionFilter(system, checks, proves) if isinstance(system, SystemWithExamples) else None
+            AssumptionFilter(system, checks, proves, may_guess)
+            if isinstance(system, SystemWithExamples)
+            else None
         )
 
     def admit(self, formulas: Iterable[Term]) -> tuple[Term, ...]:
@@ -83,7 +86,7 @@ class ModelConstants:
             return ()
         from_values = self._select(generalise_constants(self._system, self._checks))
         if with_switches:
-            from_values += self.admit(self._fix_values(with_names=False))
+            from_values += self._select(self.admit(self._fix_values(with_names=False)))
         from_types = (f for problem in self._make_problems(from_values) for f in guess_assumptions(problem))
         return tuple(dict.fromkeys((*from_values, *self._select(self.admit(from_types)))))
 
@@ -93,7 +96,7 @@ class ModelConstants:
 
     def propose(self, strength: Strength) -> tuple[Term, ...]:
         """What to assume beyond the types: the choices, and the order or the values of the numbers."""
-        formulas = list(self._fix_values())
+        formulas = list(self._choose())
         numbers = self._select_sizes()
         if strength is not Strength.CHOICE:
             formulas += self.withheld
@@ -109,12 +112,11 @@ class ModelConstants:
         """The mildest choices or orders that rule out these other values of the constants."""
         groups: list[Iterable[Term]]
         if strength is Strength.CHOICE:
-            groups = [self._fix_values(), self._select(self.admit(map(state_nonempty, self._list_sets())))]
+            groups = [self._choose(), self._select(self.admit(map(state_nonempty, self._list_sets())))]
         else:
             groups = [self.withheld, self._compare_numbers("<="), self._compare_numbers("<")]
-        elsewhere = Interpretation({**self._values, **others}, definitions=self._system.definitions)
         for group in groups:
-            if excluding := self.admit(f for f in group if truth(as_parsed(f), elsewhere) is not True):
+            if excluding := self.admit(f for f in group if not self._holds(f, others)):
                 return excluding
         return ()
 
@@ -124,10 +126,20 @@ class ModelConstants:
         reasons = {} if self._filter is None else self._filter.withheld
         return {as_parsed(formula): reason for formula, reason in reasons.items()}
 
-    def offer_withheld(self) -> tuple[Diagnostic, ...]:
-        """A note for each withheld assumption.  They are for a question that has not passed."""
+    @property
+    def implied(self) -> set[Term]:
+        """The proposed formulas that are proved from the ASSUMEs."""
+        return set() if self._filter is None else self._filter.implied
+
+    def offer_withheld(self, refuting: Sequence[Mapping[Symbol, Value]] = ()) -> tuple[Diagnostic, ...]:
+        """A note for each withheld assumption.  They are for a question that has not passed.
+
+        refuting  the constants of its counterexamples, if all failures have one.  A note must exclude some.
+        """
         notes = []
         for formula, reason in self.withheld.items():
+            if refuting and all(self._holds(formula, others) for others in refuting):
+                continue
             message = (
                 f"add ASSUME {show(formula, ONE_LINE)} if you intend it: it holds in the model, but {reason}"
             )
@@ -136,6 +148,12 @@ class ModelConstants:
 
     def _select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         return () if self._filter is None else self._filter.select(formulas)
+
+    def _holds(self, formula: Term, others: Mapping[Symbol, Value]) -> bool:
+        return isinstance(self._system, SystemWithExamples) and holds_in_model(self._system, formula, others)
+
+    def _choose(self) -> tuple[Term, ...]:
+        return self._select(self.admit(self._fix_values()))
 
     def _fix_values(self, with_names: bool = True) -> Iterator[Term]:
         assumed = reached(self._system.assumed, self._system.definitions)

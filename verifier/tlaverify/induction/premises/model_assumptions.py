@@ -6,13 +6,12 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, product
 from pathlib import Path
 
 from tlaverify.induction.premises.constant_types import read_constant_type
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
-from tlaverify.induction.premises.stated_types import has_stated_type
 from tlaverify.induction.problem.additions import STANDARD_HOMES, as_parsed
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.families import state_pairwise_intersection
@@ -117,9 +116,11 @@ def state_nonempty(set_: Term) -> Term:
     return builtin("~", builtin("=", set_, builtin("{}")))
 
 
-def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
-    """Whether the formula is true for the constants' examples."""
-    constants = {**system.examples, **system.atoms}
+def holds_in_model(
+    system: SystemWithExamples, formula: Term, changed: Mapping[Symbol, Value] | None = None
+) -> bool:
+    """Whether the formula is true for the constants' examples, or for the ``changed`` values of some."""
+    constants = {**system.examples, **system.atoms, **(changed or {})}
     return truth(as_parsed(formula), Interpretation(constants, definitions=system.definitions)) is True
 
 
@@ -150,11 +151,10 @@ def _describe_collection(
     if any(isinstance(element, Model | str) for element in elements):
         return  # a set of names is a type itself
     are_pairs = elements and all(isinstance(e, tuple) and len(e) == 2 for e in elements)
-    is_typed = has_stated_type(system, constant)
-    if are_pairs and not is_typed and (graph := list(_describe_graph(system, constant, examples))):
+    if are_pairs and (graph := list(_describe_graph(system, constant, examples))):
         yield from graph
         return
-    type_ = None if is_typed else read_constant_type(system, constant, examples)
+    type_ = read_constant_type(system, constant, examples)
     if is_builtin(type_, "SUBSET"):
         yield builtin("\\subseteq", ref(constant), type_.args[0])
     elif type_ is not None:

@@ -1,21 +1,25 @@
 r"""Withhold the guessed assumptions that would hide behaviours of the specification (ADR 089).
 
-A TLC model suggests types for its constants.  It also has accidents: two sets are equal, the leader is not
-faulty, no user is an admin.  A proof that assumes such an accident would miss the bugs that the model misses.
+A guess about a constant that an ASSUME restricts must follow from the ASSUMEs.  Where they say nothing, a
+guess may stand, unless it is an accident of the model: two sets are equal, the leader is not faulty, no user
+is an admin.  A proof that assumes such an accident would miss the bugs that the model misses.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import islice
 from typing import Final
 
 from tlaverify.induction.premises.constant_types import list_domains
 from tlaverify.induction.premises.guards import ConstantGuard, list_constant_guards
 from tlaverify.induction.premises.missing_assumptions import IS_FINITE
 from tlaverify.induction.premises.model_assumptions import holds_in_model, list_instantiated_assumptions
+from tlaverify.induction.premises.stated import StatedConstants
 from tlaverify.induction.problem.additions import as_parsed
+from tlaverify.induction.problem.families import state_majority
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.mentions import reached, reached_subterms, symbols_in
 from tlaverify.kernel.rewrite import map_children, subterms
@@ -23,7 +27,6 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Kind,
     Num,
     Str,
     Symbol,
@@ -32,15 +35,15 @@ from tlaverify.kernel.term import (
     conjunction,
     is_builtin,
     is_builtin_of,
+    negation,
     ref,
 )
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.evaluate import Interpretation, truth
-from tlaverify.models.evaluate.values import Boolean, Model, Value
+from tlaverify.models.evaluate.values import Boolean, Model, Value, boolean
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sizes import list_bounded
 from tlaverify.models.states.constants.sorts import sorts_of
-from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import implication
 
 _BASIC_TYPES: Final = ("Nat", "Int", "BOOLEAN", "STRING")
@@ -51,57 +54,91 @@ class AssumptionFilter:
 
     checks    the conjunction of the model's checks.
     proves    makes a quick attempt to prove an obligation.
+    may_guess  if false, no guess is harmless.
+    implied   the selected ones so far that are proved from the ASSUMEs.  They are no guesses.
     withheld  the other assumptions so far, each with the reason.  A report offers them to the user.
     """
 
     def __init__(
-        self, system: SystemWithExamples, checks: Term, proves: Callable[[Obligation], bool]
+        self, system: SystemWithExamples, checks: Term, proves: Callable[[Obligation], bool], may_guess: bool
     ) -> None:
-        self._system, self._checks, self._proves = system, checks, proves
+        self._system, self._checks, self._proves, self._may_guess = system, checks, proves, may_guess
         self._sorts: Final = sorts_of(system)
         self._values: Final[dict[Term, Value]] = {ref(c): value for c, value in system.examples.items()}
         self._sets: Final = {c: value for c, value in self._values.items() if isinstance(value, frozenset)}
         self._intended: Final = list_instantiated_assumptions(system.module)
-        formulas = (*system.assumed, *self._intended)
-        self._stated: Final = [
-            _as_inclusion(part) for formula in formulas for part in all_conjuncts(formula, system.own)
-        ]
+        self._stated: Final = StatedConstants(system)
+        self._finite: Final = [Apply(IS_FINITE, (set_,)) for set_ in self._sets]
         self._accepted: Final[list[Term]] = []
         self._selected: Final[dict[Term, Term | None]] = {}
+        self.implied: Final[set[Term]] = set()
         self.withheld: Final[dict[Term, str]] = {}
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         """The harmless formulas.  A type that is too narrow is replaced by a wider one."""
         new = [formula for formula in dict.fromkeys(formulas) if formula not in self._selected]
-        # Types come first, because they are always assumed, and so are never to blame.
-        for formula in sorted(new, key=lambda formula: not self._is_exempt(formula)):
+        # Those that stand in any case come first, because the others may follow from them.
+        for formula in sorted(new, key=lambda f: (self._narrows(f), not self._is_convention(f))):
             self._selected[formula] = kept = self._keep_or_widen(formula)
-            if kept is not None and not self._is_switch(kept):
+            if kept is not None and not self._is_switch(kept) and kept not in self.implied:
                 self._accepted.append(kept)
         return tuple(dict.fromkeys(kept for f in formulas if (kept := self._selected[f]) is not None))
 
     def _keep_or_widen(self, formula: Term) -> Term | None:
-        reason = "" if self._is_exempt(formula) else self._find_objection(formula)
-        if not reason or (not self._is_independent(formula) and self._follows(formula, self._accepted)):
+        if not (reason := self._find_objection(formula)):
+            return formula
+        if self._narrows(formula) and self._is_implied(formula, ()):
+            self.implied.add(as_parsed(formula))
+            return formula
+        wider = [*islice(self._list_wider(formula), 1)]
+        if self._may_guess and self._is_implied(formula, [*self._accepted, *wider, *self._finite]):
             return formula
         self.withheld[formula] = reason
-        for wider in dict.fromkeys(self._widen(formula, to_string) for to_string in (False, True)):
-            if wider != formula and holds_in_model(self._system, wider) and not self._find_objection(wider):
-                return wider
-        return None
+        return next(iter(wider), None)
 
-    def _is_independent(self, formula: Term) -> bool:
-        r"""Whether ``a \in S`` can be reversed without breaking an assumption.  This saves a query."""
-        if not is_builtin_of(formula, ("\\in", "\\notin")):
-            return False
-        (element, whole), system = formula.args, self._system
-        if element not in self._values or whole not in self._sets or not isinstance(whole, Apply):
-            return False
-        constants = {**system.examples, **system.atoms, whole.op: self._sets[whole] ^ {self._values[element]}}
-        meaning = Interpretation(constants, definitions=system.definitions)
-        return all(truth(as_parsed(f), meaning) is True for f in (*system.assumed, *self._accepted))
+    def _list_wider(self, formula: Term) -> Iterator[Term]:
+        """Wider types that are harmless, and that the ASSUMEs lack."""
+        types = [self._widen(formula, to_string) for to_string in (False, True)]
+        if is_builtin(formula, "\\in") and is_builtin(formula.args[1], "Nat"):
+            types = [builtin("\\in", formula.args[0], builtin("Int"))]
+        for wider in dict.fromkeys(types):
+            is_new = wider != formula and wider not in self._stated.parts
+            if is_new and holds_in_model(self._system, wider) and not self._find_objection(wider):
+                yield wider
 
-    def _is_exempt(self, formula: Term) -> bool:
+    def _is_implied(self, formula: Term, known: Sequence[Term]) -> bool:
+        """Whether the ASSUMEs and the known formulas imply it.  A counterexample nearby saves the query."""
+        system, premises = self._system, (*self._system.assumed, *known)
+        for changed in self._list_changes(formula):
+            is_false = holds_in_model(system, negation(as_parsed(formula)), changed)
+            if is_false and all(
+                holds_in_model(system, premise, changed)
+                for premise in premises
+                if premise not in self._finite
+            ):
+                return False
+        finite = (f.args[0] for f in self._finite if f in known or f in self._stated.parts)
+        majorities = (state_majority(system, formula, whole) for whole in finite)
+        sufficient = (formula, *(f for f in majorities if f is not None and holds_in_model(system, f)))
+        return any(self._follows(goal, known) for goal in sufficient)
+
+    def _list_changes(self, formula: Term) -> Iterator[dict[Symbol, Value]]:
+        """Other values for one of the formula's constants."""
+        values = {
+            c: self._values[ref(c)] for c in self._stated.list_constants(formula) if ref(c) in self._values
+        }
+        for constant, value in values.items():
+            others: list[Value] = [0, -1, boolean(True), boolean(False), *values.values()]
+            if isinstance(value, frozenset):
+                others = [frozenset(), *(value ^ {other} for other in others)]
+            yield from ({constant: other} for other in others if type(other) is type(value))
+
+    def _narrows(self, formula: Term) -> bool:
+        """Whether an ASSUME speaks about the same.  No violation could show an infinite set."""
+        is_finiteness = isinstance(formula, Apply) and formula.op == IS_FINITE
+        return not is_finiteness and formula not in self._intended and self._stated.speak_about(formula)
+
+    def _is_convention(self, formula: Term) -> bool:
         """Whether it is a basic type, finiteness, a switch, or an ASSUME of an instantiated module."""
         if formula in self._intended or self._is_switch(formula):
             return True
@@ -120,13 +157,19 @@ class AssumptionFilter:
 
     def _find_objection(self, formula: Term) -> str:
         """Why the formula hides behaviours; empty if it does not."""
+        if not self._may_guess and formula not in self._intended:
+            return "the gate guesses nothing"
+        if self._narrows(formula):
+            return "the ASSUMEs allow more"
+        if self._is_convention(formula):
+            return ""
         if bounded := list_bounded(formula, self._system):
             return f"it bounds {bounded[0].name}"
         if self._widen(formula, to_string=False) != formula or self._is_accident(formula):
             return "it excludes constants that the specification allows"
-        constants = _list_constants(formula, self._system)
+        constants = {*self._stated.list_constants(formula)}
         for guard in self._guards:
-            if constants.isdisjoint(_list_constants(guard.constancy, self._system)):
+            if constants.isdisjoint(self._stated.list_constants(guard.constancy)):
                 continue
             if is_builtin(formula, "\\notin") and guard.text.free:  # as in ``\E v \in Value : v # Null``
                 continue
@@ -137,35 +180,15 @@ class AssumptionFilter:
 
     def _is_accident(self, formula: Term) -> bool:
         """Whether the formula says how parts of one larger set lie to each other."""
-        sets = self._sets
         if is_builtin(formula, "=") and is_builtin(formula.args[0], "\\cap"):
-            return self._share_a_set(*formula.args[0].args)
-        if not is_builtin_of(formula, ("\\in", "\\notin", "\\subseteq")):
+            one, other = map(self._list_wholes, formula.args[0].args)
+            return not {*one}.isdisjoint(other)
+        if not is_builtin_of(formula, ("\\notin", "\\subseteq")) or formula.args[1] not in self._sets:
             return False
         left, right = formula.args
-        if is_builtin(formula, "\\notin"):
-            # A null value is in no set at all.
-            is_constant = left in self._values
-            return (
-                is_constant
-                and right in sets
-                and bool(self._list_stated_wholes(left) or self._list_wholes(left))
-            )
-        if is_builtin(right, "SUBSET"):  # the type of a variable, which tells the direction
-            return builtin("\\subseteq", right.args[0], left) in self._stated
-        if left in sets and sets[left] == sets.get(right):
-            return True
-        return any(whole in self._list_stated_wholes(right) for whole in self._list_stated_wholes(left))
-
-    def _share_a_set(self, one: Term, other: Term) -> bool:
-        first, second = ({*self._list_stated_wholes(c), *self._list_wholes(c)} for c in (one, other))
-        return not first.isdisjoint(second)
-
-    def _list_stated_wholes(self, part: Term) -> list[Term]:
-        """The sets of which an ASSUME makes the constant an element or a subset."""
-        facts = (fact for fact in self._stated if is_builtin_of(fact, ("\\in", "\\subseteq")))
-        wholes = (fact.args[1] for fact in facts if fact.args[0] == part)
-        return [whole for whole in wholes if not is_builtin_of(whole, _BASIC_TYPES)]
+        if is_builtin(formula, "\\notin"):  # a null value is in no set at all
+            return left in self._values and bool(self._list_wholes(left))
+        return self._sets.get(left) == self._sets[right]
 
     def _list_wholes(self, part: Term) -> list[Term]:
         """The constants of its sort that have this one as an element or a proper subset, largest first."""
@@ -233,14 +256,3 @@ class AssumptionFilter:
         obligation = implication(self._system, conjunction(premises), as_parsed(goal))
         visible = frozenset(known.keys() & self._system.own.keys())
         return self._proves(replace(obligation, definitions=known, visible=visible))
-
-
-def _as_inclusion(formula: Term) -> Term:
-    r"""``S \subseteq T`` for ``S \in SUBSET T``."""
-    if is_builtin(formula, "\\in") and is_builtin(formula.args[1], "SUBSET"):
-        return builtin("\\subseteq", formula.args[0], formula.args[1].args[0])
-    return formula
-
-
-def _list_constants(formula: Term, system: SystemWithExamples) -> set[Symbol]:
-    return {symbol for symbol in symbols_in(formula, system.own) if symbol.kind is Kind.CONSTANT}

@@ -32,7 +32,7 @@ class Additions:
     assumed  for each added assumption, its name and its origin: ``--assume`` or a TLC configuration.
     hints    the added predicates.
     extends  the standard modules that the additions need.
-    places   for the formulas that an instantiated module assumes, the places of their ASSUMEs.
+    places   the origins of the formulas that are no guesses, such as an ASSUME of an instantiated module.
     """
 
     module: str = ""

@@ -10,12 +10,26 @@ from contextlib import suppress
 from itertools import islice
 
 from tlaverify.induction.problem.atoms import Template
+from tlaverify.induction.problem.finiteness import find_cardinality
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.nouns import choose_noun
 from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import UNDEFINED, NotExplored
 from tlaverify.models.systems.system import TransitionSystem
@@ -69,6 +83,21 @@ def state_pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     one, two = (fresh(pick_unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
     common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
     return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
+
+
+def state_majority(system: TransitionSystem, intersection: Term, whole: Term) -> Term | None:
+    """That each quorum is a majority of ``whole``; None unless the formula says that quorums intersect.
+
+    For a finite set this implies the formula, by an argument that solvers miss.
+    """
+    size = find_cardinality(system)
+    family = intersection.bounds[0].domain if isinstance(intersection, Bind) else None
+    if size is None or family is None or intersection != state_pairwise_intersection(system, family):
+        return None
+    quorum = fresh("Q")
+    twice = builtin("*", Num(2), Apply(size, (ref(quorum),)))
+    parts = builtin("\\subseteq", ref(quorum), whole), builtin("<", Apply(size, (whole,)), twice)
+    return bind(Binder.FORALL, (Bound(quorum, family),), conjunction(parts))
 
 
 def propose_quorum_members(

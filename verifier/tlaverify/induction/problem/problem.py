@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from tlaverify.induction.problem.additions import Additions
@@ -61,6 +61,11 @@ class Problem:
             if isinstance(statement, Term) and statement not in unused:
                 place = self.additions.places.get(statement) if statement in from_model else None
                 yield place or self.additions.assumed.get(name, name), statement
+
+    def list_guesses(self, assumptions: Iterable[tuple[str, Term]]) -> tuple[Term, ...]:
+        """Those of the assumptions, each given with its origin, that only the TLC configuration suggests."""
+        models = {*self.additions.assumed.values()} - {"--assume"}
+        return tuple(formula for origin, formula in assumptions if origin in models)
 
     @property
     def from_model(self) -> tuple[Term, ...]:

@@ -48,6 +48,7 @@ class QuestionContext:
     status         is called often with a line about the progress.  It may raise KeyboardInterrupt.
     cache          keeps the results of obligations for later runs.
     assumes_switches  whether proofs may assume the model's Booleans.  They drop what they do not need.
+    may_guess      whether proofs may assume what the TLC model only suggests.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -61,6 +62,7 @@ class QuestionContext:
     status: Callable[[str], None]
     cache: SqliteCache | None = None
     assumes_switches: bool = False
+    may_guess: bool = True
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
 
@@ -129,7 +131,9 @@ class QuestionContext:
     def constants(self) -> ModelConstants:
         """The source of all assumptions from the TLC model."""
         checks = conjunction([check.formula for check in self.subject.checks if check.formula is not None])
-        return ModelConstants(self.get_system(), checks, self._make_first_problems, self._prove_quickly)
+        return ModelConstants(
+            self.get_system(), checks, self._make_first_problems, self._prove_quickly, self.may_guess
+        )
 
     def _prove_quickly(self, obligation: Obligation) -> bool:
         return ask_quickly([obligation], self.prover.options, self.prover.pool)[obligation.id].proved
@@ -179,7 +183,9 @@ class QuestionContext:
             module = replace(module, variables=self.subject.system.variables)  # it may leave some out
             system = in_module(self.subject.system, module)
             if from_model:
-                additions = replace(additions, places=locate_instantiated_assumptions(system.module))
+                implied = dict.fromkeys(self.constants.implied, "implied by the ASSUMEs")
+                places = implied | locate_instantiated_assumptions(system.module)
+                additions = replace(additions, places=places)
             self._systems[key] = (
                 (system, additions)
                 if model is None

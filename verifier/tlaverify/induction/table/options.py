@@ -26,6 +26,7 @@ class InductiveOptions:
     fixed_constants  whether the question is only about the model's constants.  No proof is attempted then.
     wants_proof  whether to prove the cells even if they hold for all constants that the module allows.
     only        the rows, columns or cells (``ROW/COLUMN``) to decide; empty for all.
+    may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
     fail_fast   whether to stop at the first counterexample.
     on_counterexample  is called with each false cell as soon as it is found, those of new rows first.
     """
@@ -40,5 +41,6 @@ class InductiveOptions:
     fixed_constants: bool = False
     wants_proof: bool = False
     only: tuple[str, ...] = ()
+    may_guess: bool = True
     fail_fast: bool = False
     on_counterexample: Callable[[Cell], None] = lambda _: None

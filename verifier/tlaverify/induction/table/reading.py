@@ -65,6 +65,7 @@ def read_candidate(
         proof_file=options.proof_file,
         status=options.status,
         assumes_switches=True,
+        may_guess=options.may_guess,
     )
     system, additions = context.assume_model()
     require_new_names(question.lemmas, system.module, workspace)

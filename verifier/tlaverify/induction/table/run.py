@@ -300,10 +300,11 @@ class _Run:
         is_answered, in_model = self._is_answered and not interrupted, self._in_model
         is_proved = not self._graph.list_open_cells()
         needs_advice = not (is_answered or options.fixed_constants)
+        refuting = [refutation.counterexample.constants for refutation in self._fixed.refuted.values()]
         warnings = self._warnings + in_model.warnings + self._view.list_defects()
         warnings += (*self._module.warnings, *self._list_unproved_theorems())
         warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
-        warnings += self._context.constants.offer_withheld() if needs_advice else ()
+        warnings += self._context.constants.offer_withheld(refuting) if needs_advice else ()
         if options.cache is not None:
             save_round(options.cache.modules, self._problem, self._view.make_round(self._texts))
         assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
@@ -350,6 +351,7 @@ class _Run:
             asked=self._asked,
             in_model=in_model,
             fixed_sizes=list_fixed_sizes(self._system, (formula for _, formula in assumptions)),
+            guesses=self._problem.list_guesses(assumptions),
             step_only=starts_from_candidate(self._system, [self._candidate.formula]),
             left_out=tuple(list_left_out(question, subject)),
         )

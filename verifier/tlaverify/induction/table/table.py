@@ -13,6 +13,7 @@ from tlaverify.induction.graph.cells import deduplicate
 from tlaverify.induction.question.subject import Question, Subject
 from tlaverify.induction.table.columns import Column
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.term import Term
 from tlaverify.models.modelcheck.decision import ModelAnswer
 
 NOT_REACHED: Final = "not reached"
@@ -169,6 +170,7 @@ class InductionTable:
     in_model     the result of exploring the TLC model.
     left_out     the properties and theorems that the question does not cover, each with the reason.
     fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
+    guesses      the assumptions that only the TLC model suggests.
     step_only    whether the initial predicate only restates the candidate.
     """
 
@@ -200,6 +202,7 @@ class InductionTable:
     in_model: ModelOutcome = ModelOutcome()
     left_out: tuple[tuple[str, str], ...] = ()
     fixed_sizes: tuple[str, ...] = ()
+    guesses: tuple[Term, ...] = ()
     step_only: bool = False
 
     @property

@@ -9,6 +9,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.traces.trace import Trace
 
 
@@ -152,9 +153,18 @@ class Coverage:
         """``all 12 states`` or ``the first 12 states``."""
         return f"{'all' if self.complete else 'the first'} {self.count}"
 
-    @property
-    def elsewhere(self) -> str:
-        """Where a behaviour lies that the model does not have."""
+    def has(self, violation: Violation) -> bool:
+        """Whether a behaviour of the specification is one of the model, too: it has the same constants."""
+        instance = violation.trace.instance
+        if not self.model or self.replaced or self.constraints:
+            return False
+        examples = instance.system.examples if isinstance(instance.system, SystemWithExamples) else {}
+        return all(examples.get(c) == instance.constants.get(c) for c in instance.system.constants)
+
+    def locate(self, violation: Violation) -> str:
+        """Where a behaviour lies that the exploration has not met."""
+        if self.has(violation):
+            return "beyond the explored states"
         return "outside the model" if self.replaced or self.constraints else "with other constants"
 
     @property

@@ -30,7 +30,7 @@ def attempt_lines(
         yield from retry_lines(suggest_retries(answer), command)
         return
     if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
-        said = f"{name} is {finding.phrase}; {finding.coverage.elsewhere} it is not:"
+        said = f"{name} is {finding.phrase}; {finding.coverage.locate(attempt.violation)} it is not:"
         yield from textwrap.wrap(said, width)
         yield ""
     if attempt.objection:

@@ -165,12 +165,13 @@ def _role(component: Component) -> str:
 def proved_line(name: str, attempt: ProofAttempt) -> str:
     """The verdict for a proved invariant or temporal property."""
     outcome, checked = attempt.outcome, attempt.temporal.checked if attempt.temporal else None
+    scope = describe_sizes(attempt.fixed_sizes, attempt.guesses)
     if isinstance(outcome, Synthesised):
         if checked is None:
-            return proved_sentence(name, outcome, attempt.fixed_sizes)
-        return proved_sentence(name, replace(outcome, checked=checked), attempt.fixed_sizes)
+            return proved_sentence(name, outcome, scope)
+        return proved_sentence(name, replace(outcome, checked=checked), scope)
     count = "" if checked is None else f" ({plural(len(checked.results), 'obligation')})"
-    return f"{name} is proved {describe_sizes(attempt.fixed_sizes)}, by the strategies of verify prove{count}"
+    return f"{name} is proved {scope}, by the strategies of verify prove{count}"
 
 
 def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> Iterator[str]:

@@ -100,7 +100,8 @@ def _summarise_violation(answer: ModelAnswer) -> str:
     elif not violation.shortest:
         text += " (possibly not the shortest trace)"
     if violation is not answer.finding.violation and answer.finding.coverage.states:
-        text += f" {answer.finding.coverage.elsewhere}; true in {answer.finding.coverage.extent} of the model"
+        coverage = answer.finding.coverage
+        text += f" {coverage.locate(violation)}; true in {coverage.extent} of the model"
     text += f", if {' and '.join(trace.given)}" if trace.given else ""
     text += f"; {answer.finding.hiding}" if answer.finding.hidden_by else ""
     return text

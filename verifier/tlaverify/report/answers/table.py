@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
+from typing import Final
 
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
@@ -12,6 +13,9 @@ from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.report.answers.rows import explored_summary, model_rows, with_scope
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
+
+_MAX_SCOPE: Final = 60
+"""A row leaves a longer description of the guesses to its list of assumptions."""
 
 
 def title(report: InferReport) -> str:
@@ -40,7 +44,8 @@ def success_line(report: InferReport) -> str:
     selected = [a for a in report.answers if a.selected]
     proved = sum(a.status is Status.PROVED for a in selected)
     fixed = dict.fromkeys(size for a in selected if a.attempt for size in a.attempt.fixed_sizes)
-    sizes = describe_sizes([*fixed], "every size")
+    guesses = dict.fromkeys(guess for a in selected if a.attempt for guess in a.attempt.guesses)
+    sizes = describe_sizes([*fixed], [*guesses], "every size")
     text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved {sizes}"
     if explored := sum(a.is_settled_by_exploration for a in selected):
         text += f", {explored} settled by exploration"
@@ -72,7 +77,10 @@ def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) ->
     names = [show(f, ONE_LINE) for f in formulas]
     if numbers is not None:
         names = list(_ranges(sorted({numbers[f] for f in formulas})))
-    sizes = describe_sizes(answer.attempt.fixed_sizes, "every size")
+    fixed, guesses = answer.attempt.fixed_sizes, answer.attempt.guesses
+    sizes = describe_sizes(fixed, guesses, "every size")
+    if guesses and len(sizes) > _MAX_SCOPE:
+        sizes = describe_sizes([*fixed, "constants like the model's"])
     text = f"proved {sizes}" + (f", assuming {', '.join(names)}" if formulas else "")
     if answer.proof is not None and answer.proof.gap:
         return f"{text}; {answer.proof.gap}"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterable, Iterator, MutableSet, Sequence
+from collections.abc import Iterable, Iterator, MutableSet
 from typing import Final
 
 from tlaverify.check.session.consistency import fact_label
@@ -134,8 +134,10 @@ def _proof_lines(
     yield from _assumption_lines(problem, found, width)
     steps, left = len(found.checked.results), found.checked.unproved
     if not left:
-        fixed = list_fixed_sizes(problem.system, (formula for _, formula in found.list_assumptions(problem)))
-        yield from textwrap.wrap(proved_sentence(name, found, fixed), width)
+        assumed = found.list_assumptions(problem)
+        fixed = list_fixed_sizes(problem.system, (formula for _, formula in assumed))
+        scope = describe_sizes(fixed, problem.list_guesses(assumed))
+        yield from textwrap.wrap(proved_sentence(name, found, scope), width)
         return
     if found.checked.interrupted:
         yield f"interrupted: {len(left)} of {steps} obligations unfinished"
@@ -160,14 +162,14 @@ def _proof_lines(
     yield ""
 
 
-def proved_sentence(name: str, found: Synthesised, fixed_sizes: Sequence[str]) -> str:
-    """The verdict for a complete proof."""
+def proved_sentence(name: str, found: Synthesised, scope: str) -> str:
+    """The verdict for a complete proof.  ``scope`` is from ``describe_sizes``."""
     lemmas = found.list_lemmas(name)
     how = f"with {plural(len(lemmas), 'lemma')}" if lemmas else "without lemmas"
     obligations = plural(
         found.written.obligations if found.written else len(found.checked.results), "obligation"
     )
-    said = f"{name} is proved {describe_sizes(fixed_sizes)}, {how} ({obligations})"
+    said = f"{name} is proved {scope}, {how} ({obligations})"
     if not found.unmet:
         return said
     holds = "holds" if len(found.unmet) == 1 else "hold"

@@ -53,7 +53,7 @@ def title(table: InductionTable) -> str:
 
 def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
-    sizes = describe_sizes(table.fixed_sizes) if table.proof else describe_constants(table)
+    sizes = describe_sizes(table.fixed_sizes, table.guesses) if table.proof else describe_constants(table)
     conclusion = {
         Inductiveness.INDUCTIVE: f"the invariant is inductive {sizes}",
         Inductiveness.HOLDS: _describe_holding(table),
@@ -88,7 +88,7 @@ def describe_constants(table: InductionTable) -> str:
     """``for N = 3 (Lock.cfg)``."""
     if values := table.constants.describe():
         return f"for {values}"
-    return describe_sizes(table.fixed_sizes, "the module as it is")
+    return describe_sizes(table.fixed_sizes, table.guesses, "the module as it is")
 
 
 def _describe_holding(table: InductionTable) -> str:

@@ -262,8 +262,7 @@ class _Session:
         if may_fail := not self._excludes_errors():  # an early proof must not hide an error in the model
             self._explore(self._max_states, self._stretch(_NAMED_SECONDS if only_named else _EAGER_SECONDS))
         self._narrow([c for c in self._checks if self._is_open(c) or self._fails_elsewhere(c)])
-        if any(self._is_open(c) or self._fails_elsewhere(c) for c in self._checks):
-            self._warn(self._search.context.constants.offer_withheld())
+        self._offer_withheld()
         may_pass = not self._must_stay_open() and not any(map(self._is_violated, self._checks))
         if may_pass and may_fail and self._exploration is not None:
             self._paced.explore_before_passing(self._max_states, 0 if only_named else _SECONDS_BEFORE_PASSING)
@@ -275,6 +274,15 @@ class _Session:
             self._check_small(check)
         if self._proofs:
             self._check_vacuity()
+
+    def _offer_withheld(self) -> None:
+        """Offer the ASSUMEs that may help an open check, or that exclude a violation without an offer."""
+        failed = [self._attempts[check] for check in self._checks if self._fails_elsewhere(check)]
+        refuting = [a.violation.trace.instance.constants for a in failed if a.violation and not a.proved_for]
+        if any(map(self._is_open, self._checks)):
+            self._warn(self._search.context.constants.offer_withheld())
+        elif refuting:
+            self._warn(self._search.context.constants.offer_withheld(refuting))
 
     def _excludes_errors(self) -> bool:
         """Whether proofs cover all invariants, and show that no further state has an evaluation error."""
@@ -471,9 +479,13 @@ class _Session:
     def _fails_elsewhere(self, check: Check) -> bool:
         """Whether the check is true in the model, and false for other constants."""
         answer = self._answer(check)
-        return (
-            answer.status is Status.VIOLATED and answer.finding.violation is None and check in self._attempts
-        )
+        if answer.status is not Status.VIOLATED or answer.finding.violation is not None:
+            return False
+        return check in self._attempts and not self._is_in_model(check, self._attempts[check])
+
+    def _is_in_model(self, check: Check, attempt: ProofAttempt) -> bool:
+        """Whether the search has found a violation that the exploration has yet to reach."""
+        return attempt.violation is not None and self._get_finding(check).coverage.has(attempt.violation)
 
     def _narrow(self, checks: Sequence[Check]) -> None:
         """Search briefly for proofs that assume more about the constants."""
@@ -611,16 +623,17 @@ class _Session:
         if attempt.proved:
             note_progress()
             assumed = [formula for _, formula in attempt.assumptions]
-            attempt = replace(attempt, fixed_sizes=list_fixed_sizes(self._subject.system, assumed))
+            model, fixed = self._subject.model, list_fixed_sizes(self._subject.system, assumed)
+            guesses = tuple(f for origin, f in attempt.assumptions if model and origin == model.name)
+            attempt = replace(attempt, fixed_sizes=fixed, guesses=guesses)
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )
         if check.formula is not None or attempt.proved:
             self._attempts[check] = attempt
         # More states may still explain a failure, and SYMMETRY or VIEW may hide a violation in the model.
-        if attempt.proved or (
-            attempt.violation is not None and not self._get_finding(check).coverage.reductions
-        ):
+        may_follow = self._get_finding(check).coverage.reductions or self._is_in_model(check, attempt)
+        if attempt.proved or (attempt.violation is not None and not may_follow):
             self._announce(check)
             self._warn(self._search.list_warnings(attempt))
         if attempt.interrupted:
