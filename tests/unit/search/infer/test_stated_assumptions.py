@@ -9,6 +9,7 @@ import pytest
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.premises.model_assumptions import generalise_constants
+from tlaverify.induction.premises.stated import StatedConstants
 from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.kernel.term import builtin
 from tlaverify.language.semantics.printing import show
@@ -44,7 +45,9 @@ def list_proposed(assumption: str) -> list[str]:
     write_sum(assumption)
     subject = read_subject(Question(Path("M.tla")), Workspace(), ())
     assert subject.model is not None
-    return [*map(show, generalise_constants(subject.model.examples(subject.system), builtin("TRUE")))]
+    system = subject.model.examples(subject.system)
+    stated = StatedConstants(system)
+    return [show(f) for f in generalise_constants(system, builtin("TRUE")) if not stated.speak_about(f)]
 
 
 @pytest.mark.parametrize(
@@ -115,7 +118,7 @@ def test_the_advice_names_each_assumption_once(capsys: pytest.CaptureFixture[str
         "M",
         "EXTENDS Integers",
         "CONSTANTS Lo, Hi, Safe",
-        r"ASSUME Lo \in Nat /\ Hi \in Nat /\ Safe \in BOOLEAN",
+        r"ASSUME Lo \in Nat /\ Hi \in Nat",
         "VARIABLES x, pc",
         r"Init == x = 0 /\ pc = 0",
         *idle,

@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.evaluate.values import Model
 from tlaverify.models.states.constants.modelled import SystemWithExamples
-from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 _SIZES: Final = ("Cardinality", "IsFiniteSet", "Len")
 _STANDARD_SETS: Final = ("Nat", "Int", "Real", "STRING", "BOOLEAN")
@@ -66,7 +66,7 @@ class StatedConstants:
         if guess == builtin("\\in", ref(constant), builtin("Int")):  # unless it may be "unlimited"
             return any(map(self._is_label, reached_subterms([part], self._system.own)))
         if is_builtin(guess, "\\notin") and isinstance(null := guess.args[0], Str):
-            # No solver can tell that a string is outside Nat, but the evaluator does not find it inside.
+            # ``\A n \in Node : Weight[n] > 0`` looks like a type, but does not allow "none" as a node.
             is_allowed = holds_in_model(self._system, part, {constant: frozenset([null.value])})
             return is_allowed and self._may_give_type(part, constant, guess)
         claim = guess.body if isinstance(guess, Bind) else guess
@@ -92,7 +92,7 @@ class StatedConstants:
         r"""``Nil \notin Node`` or ``Nil # Busy`` does not say that Nil may be anything else."""
         if not is_builtin(part, "~") or not is_builtin_of(part.args[0], ("=", "\\in")):
             return False
-        return self._is_label(part.args[0].args[0])
+        return self._is_label(unfold_head(part.args[0].args[0], self._system.own))
 
     def _is_label(self, term: Term) -> bool:
         value = self._system.examples.get(term.op) if isinstance(term, Apply) else None

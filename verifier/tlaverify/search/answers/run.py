@@ -276,9 +276,9 @@ class _Session:
             self._check_vacuity()
 
     def _offer_withheld(self) -> None:
-        """Offer the ASSUMEs that may help an open check, or that exclude a violation without an offer."""
+        """Offer the ASSUMEs that may help an open check, or that exclude a violation with other constants."""
         failed = [self._attempts[check] for check in self._checks if self._fails_elsewhere(check)]
-        refuting = [a.violation.trace.instance.constants for a in failed if a.violation and not a.proved_for]
+        refuting = [a.violation.trace.instance.constants for a in failed if a.violation]
         if any(map(self._is_open, self._checks)):
             self._warn(self._search.context.constants.offer_withheld())
         elif refuting:

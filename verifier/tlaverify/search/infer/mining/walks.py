@@ -72,8 +72,9 @@ def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
     for constant, value in _select_used_constants(problem).items():
         if isinstance(value, Boolean):
             yield from _walk_changed_model(problem, {constant: boolean(not value.value)})
-        elif isinstance(value, int) and value > 1:
-            yield from _walk_changed_model(problem, {constant: 1})
+        elif isinstance(value, int):
+            for small in range(min(value - 1, 1), -2, -1):  # the assumptions usually exclude 0 and -1
+                yield from _walk_changed_model(problem, {constant: small})
         elif isinstance(value, frozenset) and len(value) > 1 and is_flat(value):
             least, *others = ORDER.sorted(value)  # a set of numbers often needs its 0 or 1
             yield from _walk_changed_model(

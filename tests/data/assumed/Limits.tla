@@ -1,0 +1,5 @@
+---- MODULE Limits ----
+EXTENDS Naturals
+CONSTANT Retries
+ASSUME Retries \in Nat
+====

@@ -1,0 +1,152 @@
+"""A guess never narrows an ASSUME, a verdict names every other guess, and the gate makes none (ADR 089)."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+DATA = Path(__file__).parent.parent / "data" / "assumed"
+INTERSECTION = r"\A Q, R \in Quorum : Q \cap R # {}"
+
+Verify = Callable[[str], tuple[int, str]]
+
+
+@pytest.fixture
+def verify(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Verify:
+    """Runs a command in a copy of the data, and returns its exit code and its output as one line."""
+    shutil.copytree(DATA, tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+    def call(command: str) -> tuple[int, str]:
+        code = run([*command.split(), "-j", "1"])
+        return code, " ".join("".join(capsys.readouterr()).split())
+
+    return call
+
+
+def edit(file: str, old: str, new: str) -> None:
+    text = Path(file).read_text("utf-8")
+    assert old in text
+    Path(file).write_text(text.replace(old, new), "utf-8")
+
+
+@pytest.mark.parametrize(
+    ("module", "constants", "offer"),
+    [
+        ("Retry", "Retries = 0", "0 < Retries"),
+        ("Drift", "Delta = -1", r"Delta \in Nat"),
+        ("Ballot", "Node = {a, b}", INTERSECTION),
+        ("Slots", "Live = s1 Backup = s1", "Live # Backup"),
+        ("Owner", "Pid = {0, ", r"0 \notin Pid"),
+    ],
+)
+def test_infer_refutes_with_constants_that_the_assumes_allow(
+    module: str, constants: str, offer: str, verify: Verify
+) -> None:
+    code, output = verify(f"infer {module}.tla")
+    assert code == 10
+    assert constants in output and f"it is proved with ASSUME {offer}" in output
+
+
+@pytest.mark.parametrize(
+    ("module", "offer"), [("Retry", "0 < Retries"), ("Drift", r"Delta \in Nat"), ("Slots", "Live # Backup")]
+)
+def test_inductive_offers_the_assume(module: str, offer: str, verify: Verify) -> None:
+    code, output = verify(f"inductive {module}.tla")
+    assert code == 10
+    assert f"add ASSUME {offer} if you intend it" in output
+
+
+@pytest.mark.parametrize(
+    "stated",
+    [
+        "Counts(n) == n \\in Nat\nASSUME Counts(Retries)",
+        r"ASSUME Retries + 1 > 0",
+        r"ASSUME Retries # 1",
+        r"ASSUME \E k \in Nat : Retries = 3 * k",
+        "INSTANCE Limits",
+    ],
+)
+def test_the_wording_of_the_assume_does_not_matter(stated: str, verify: Verify) -> None:
+    edit("Retry.tla", r"ASSUME Retries \in Nat", stated)
+    code, output = verify("inductive Retry.tla")
+    assert code != 0 and "add ASSUME 0 < Retries" in output
+
+
+def test_a_type_with_a_label_is_not_narrowed_to_numbers(verify: Verify) -> None:
+    edit("Retry.tla", r"Retries \in Nat", r'Retries \in Nat \cup {"unlimited"}')
+    edit("Retry.tla", "tries <= Retries", r"Retries \in Nat")
+    assert verify("inductive Retry.tla")[0] != 0
+
+
+def test_a_stated_switch_has_both_values(verify: Verify) -> None:
+    edit("Drift.tla", r"Delta \in Int", r"Delta \in BOOLEAN")
+    edit("Drift.tla", "bal + Delta", "IF Delta THEN bal + 1 ELSE bal - 1")
+    edit("Drift.cfg", "Delta = 2", "Delta = TRUE")
+    code, output = verify("infer Drift.tla")
+    assert code == 10 and "ASSUME Delta = TRUE" in output
+
+
+def test_a_set_with_an_assume_may_be_empty(verify: Verify) -> None:
+    edit(
+        "Mirrors.tla", "Naturals\nCONSTANT Mirror", "FiniteSets\nCONSTANT Mirror\nASSUME IsFiniteSet(Mirror)"
+    )
+    code, output = verify("infer Mirrors.tla")
+    assert code == 10 and "ASSUME Mirror # {}" in output
+
+
+@pytest.mark.parametrize("flags", ["", "--quiet", "--verbose", "--json"])
+def test_the_verdict_names_a_guess(flags: str, verify: Verify) -> None:
+    code, output = verify(f"infer Mirrors.tla {flags}")
+    assert code == 0
+    assert "proved for every nonempty Mirror" in output and "every size" not in output
+
+
+@pytest.mark.parametrize("flags", ["--quiet", "--json"])
+def test_the_verdict_of_a_table_names_a_guess(flags: str, verify: Verify) -> None:
+    edit("Slots.tla", r"ASSUME Live \in Slot /\ Backup \in Slot", "")
+    code, output = verify(f"inductive Slots.tla {flags}")
+    assert code == 0
+    assert "inductive for all constants with Live # Backup" in output and "every size" not in output
+
+
+def test_what_follows_from_the_assumes_is_no_guess(verify: Verify) -> None:
+    edit("Retry.tla", r"Retries \in Nat", r"Retries \in Nat \ {0}")
+    code, output = verify("infer Retry.tla --quiet")
+    assert code == 0 and "proved for every size" in output
+
+
+def test_majorities_intersect(verify: Verify) -> None:
+    edit("Ballot.tla", ">=", ">")
+    assert verify("infer Ballot.tla")[0] == 0
+
+
+def test_a_null_value_stays_outside_a_set_without_a_type(verify: Verify) -> None:
+    edit("Owner.tla", r"Pid \subseteq Nat", "Pid # {}")
+    edit("Owner.cfg", "{1, 2}", '{"p", "q"}')
+    edit("Owner.tla", "= 0", '= "none"')
+    edit("Owner.tla", "{0}", '{"none"}')
+    code, output = verify("infer Owner.tla --quiet")
+    assert code == 0 and r'with "none" \notin Pid' in output
+
+
+def test_the_gate_guesses_no_deleted_assume(verify: Verify, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir("gate")
+    assert verify("ledger update")[0] == 0
+    edit("Retry.tla", "ASSUME Retries > 0\n", "")
+    assert verify("ledger check")[0] in (10, 13)
+    edit("Retry.tla", "ASSUME Retries \\in Nat\n", "")
+    assert verify("inductive Retry.tla --invariant Inv --set Retries=3")[0] == 0
+    code, output = verify("ledger check")
+    assert code != 0 and "the gate guesses nothing" in output
+
+
+def test_a_violation_with_the_constants_of_the_model_is_shown_once(verify: Verify) -> None:
+    code, output = verify("infer Counters.tla")
+    assert code == 10
+    assert output.count("initial state") == 1 and "other constants" not in output
