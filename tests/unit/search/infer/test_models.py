@@ -273,6 +273,9 @@ def test_what_the_configuration_chooses_is_assumed_if_the_property_needs_it(
     """Where nobody is careful, it is false."""
     text = "SPECIFICATION Spec CONSTANT Careful = TRUE INVARIANT Slow"
     (folder / "Switch.cfg").write_text(text, encoding="utf-8")
+    assert asked(capsys, "Switch.tla")["result"] == "false"  # as the ASSUME allows both values
+    module = (folder / "Switch.tla").read_text(encoding="utf-8")
+    (folder / "Switch.tla").write_text(module.replace(r"ASSUME Careful \in BOOLEAN", ""), encoding="utf-8")
     found = asked(capsys, "Switch.tla")
     assert (found["result"], found["exit"]) == ("proved", 0)
     assert {"name": "Switch.cfg", "formula": "Careful = TRUE"} in found["assumptions"]

@@ -14,7 +14,6 @@ pytestmark = pytest.mark.slow
 BLINKER = r"""---- MODULE M ----
 EXTENDS Integers
 CONSTANTS N, On
-ASSUME Constants == N \in Int /\ On \in BOOLEAN
 VARIABLES x, y
 Init == x = 0 /\ y = 0
 Next == x' = 1 - x /\ y' = N
@@ -77,7 +76,7 @@ def test_a_theorem_with_a_numbered_name_is_kept() -> None:
 def test_an_assumption_from_another_proof_is_named(capsys: pytest.CaptureFixture[str]) -> None:
     written("INVARIANTS A B")
     said = capsys.readouterr().out
-    assert said.count("proved for every size, assuming (1), (2)") == 2 and r"(2) N \in Nat" in said
+    assert said.count(r"proved for all constants with N \in Nat, assuming (1)") == 2 and r"(1) N \in Nat" in said
     assert "also assumes" not in said
 
 

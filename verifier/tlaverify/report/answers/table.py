@@ -14,7 +14,7 @@ from tlaverify.report.answers.rows import explored_summary, model_rows, with_sco
 from tlaverify.report.sizes import describe_sizes
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 
-_MAX_SCOPE: Final = 60
+_MAX_SCOPE: Final = 80
 """A row leaves a longer description of the guesses to its list of assumptions."""
 
 
