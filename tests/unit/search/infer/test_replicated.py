@@ -88,7 +88,7 @@ def test_what_a_quorum_has_agreed_on_stays(file: Path, capsys: pytest.CaptureFix
     proof = file.with_name("Proof.tla")
     assert run(["infer", str(file), "-p", "OneLine", "--verbose", "--jobs", "1", "--write", str(proof)]) == 0
     said = capsys.readouterr().out
-    assert "OneLine is proved for constants of every size" in said
+    assert "OneLine is proved for every finite Server" in said
     assert "ASSUME IsFiniteSet(Server)\n\n" in said  # and nothing about MaxLength
     steps = [step for step in proof.read_text().split("<2>") if "BY QuorumsOverlap" in step]
     assert any(
