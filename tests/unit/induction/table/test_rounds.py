@@ -122,7 +122,7 @@ def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
 def test_view_changes_need_no_proof_by_hand(ask: Ask) -> None:
     Path("Missed.cfg").unlink()  # or it would be the model of Lemmas
     found = ask("Lemmas.tla -p Round4 --write")
-    assert found["exit"] == 0 and "every size" in found["summary"]
+    assert found["exit"] == 0 and "inductive for every finite Op" in found["summary"]
     assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
 
 

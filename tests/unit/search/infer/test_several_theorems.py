@@ -76,7 +76,9 @@ def test_a_theorem_with_a_numbered_name_is_kept() -> None:
 def test_an_assumption_from_another_proof_is_named(capsys: pytest.CaptureFixture[str]) -> None:
     written("INVARIANTS A B")
     said = capsys.readouterr().out
-    assert said.count(r"proved for all constants with N \in Nat, assuming (1)") == 2 and r"(1) N \in Nat" in said
+    assert (
+        said.count(r"proved for all constants with N \in Nat, assuming (1)") == 2 and r"(1) N \in Nat" in said
+    )
     assert "also assumes" not in said
 
 
