@@ -47,6 +47,7 @@ def answer_table(record: InductiveRecord, job: Job) -> InductiveResult:
         configuration=record.model.config,
         overrides=record.model,
         fixed_constants=record.fixed_constants,
+        may_guess=False,
         job=replace(job, options=replace(job.options, fail_fast=False)),
     )
     if result.interrupted:
