@@ -39,8 +39,9 @@ from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Symbol, Term, builtin, negation, ref
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
@@ -358,5 +359,8 @@ def _lacks_initial_state(system: TransitionSystem) -> bool:
             return next(instance.initial(), None) is None and not instance.reach.cut
         return False
 
+    parts = reached_subterms([system.init], system.own) if system.constants else ()
+    if any(isinstance(part, Num) and part.value > max(SIZES) for part in parts):  # it may need so many
+        return False
     instances = [*filter(_satisfies_assumptions, _list_instances(system, ()))]
     return bool(instances) and all(map(is_empty, instances))

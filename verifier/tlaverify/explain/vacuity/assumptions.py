@@ -24,6 +24,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.evaluate.sorts import Sorts
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.replace import terms_of
@@ -128,6 +129,7 @@ def _fixes_value(formula: Term, definitions: Definitions) -> bool:
     if is_builtin(formula, "="):
         return any(map(is_constant, formula.args)) and all(map(is_value, formula.args))
     if isinstance(formula, Apply) and len(formula.args) == 2 and is_constant(formula.args[0]):
-        limit = formula.op.name, formula.args[1]
-        return limit in (("\\subseteq", EMPTY), ("<=", Num(0)), ("<", Num(1)))
+        least = {"\\subseteq": EMPTY, "<=": Num(0), "<": Num(1)}.get(formula.op.name)
+        meaning = Interpretation({}, definitions=definitions)
+        return least is not None and truth(builtin("=", formula.args[1], least), meaning) is True
     return is_constant(formula)

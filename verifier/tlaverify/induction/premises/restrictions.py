@@ -66,13 +66,25 @@ class AssumptionFilter:
         self._sorts: Final = sorts_of(system)
         self._values: Final[dict[Term, Value]] = {ref(c): value for c, value in system.examples.items()}
         self._sets: Final = {c: value for c, value in self._values.items() if isinstance(value, frozenset)}
-        self._intended: Final = list_instantiated_assumptions(system.module)
+        self._intended: Final = set(self._list_intended())
         self._stated: Final = StatedConstants(system)
         self._finite: Final = [Apply(IS_FINITE, (set_,)) for set_ in self._sets]
         self._accepted: Final[list[Term]] = []
         self._selected: Final[dict[Term, Term | None]] = {}
         self.implied: Final[set[Term]] = set()
         self.withheld: Final[dict[Term, str]] = {}
+
+    def _list_intended(self) -> Iterator[Term]:
+        """The ASSUMEs of instantiated modules that need no proof.
+
+        Those of the module that defines the steps belong to the specification.  Any other is only a guess.
+        """
+        system, own = self._system, StatedConstants(self._system, instances=False)
+        used = (system.own.get(s) for s in symbols_in(conjunction([system.init, system.next]), system.own))
+        files = {definition.place.path for definition in used if definition and definition.place}
+        for formula, fact in list_instantiated_assumptions(system.module).items():
+            if fact.place.path in files or (self._may_guess and not own.speak_about(formula)):
+                yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
         """The harmless formulas.  A type that is too narrow is replaced by a wider one."""

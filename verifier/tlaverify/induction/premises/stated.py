@@ -38,14 +38,16 @@ _MEMBERSHIPS: Final = ("\\in", "\\notin", "\\subseteq")
 
 
 class StatedConstants:
-    """What the ASSUMEs of a system say about its constants.  ``parts`` are their conjuncts."""
+    """What the ASSUMEs of a system say about its constants.  ``parts`` are their conjuncts.
 
-    def __init__(self, system: SystemWithExamples) -> None:
+    instances  whether those of instantiated modules count.
+    """
+
+    def __init__(self, system: SystemWithExamples, instances: bool = True) -> None:
         self._system: Final = system
-        instantiated = (fact.statement for fact in system.module.instantiated_assumes)
+        instantiated = (fact.statement for fact in system.module.instantiated_assumes if instances)
         assumed = (*system.assumed, *(formula for formula in instantiated if isinstance(formula, Term)))
-        parts = (part for formula in assumed for part in all_conjuncts(formula, system.own))
-        self.parts: Final = [part for part in parts if not self._separates_label(part)]
+        self.parts: Final = [part for formula in assumed for part in all_conjuncts(formula, system.own)]
 
     def speak_about(self, guess: Term) -> bool:
         r"""Whether an ASSUME restricts the subject of the guess.  That of ``Nil \notin Node`` is Nil."""
@@ -63,6 +65,8 @@ class StatedConstants:
         return [symbol for symbol in symbols_in(term, self._system.own) if symbol.kind is Kind.CONSTANT]
 
     def _speaks_about(self, part: Term, constant: Symbol, guess: Term) -> bool:
+        if self._separates_label(part):  # but ``Mode # "off"`` allows more than one mode
+            return is_builtin(guess, "=") and guess.args[0] == ref(constant)
         if guess == builtin("\\in", ref(constant), builtin("Int")):  # unless it may be "unlimited"
             return any(map(self._is_label, reached_subterms([part], self._system.own)))
         if is_builtin(guess, "\\notin") and isinstance(null := guess.args[0], Str):
@@ -114,7 +118,8 @@ def _reads_elements(term: Term, constant: Term) -> bool:
         return any(side != constant and _reads_elements(side, constant) for side in sides)
     if is_builtin(term, "~") and is_builtin(term.args[0], "\\in") and term.args[0].args[1] == constant:
         return _reads_elements(term.args[0].args[0], constant)
-    return term == constant or any(_reads_elements(child, constant) for child in children(term))
+    is_use = isinstance(term, Apply) and ref(term.op) == constant
+    return is_use or any(_reads_elements(child, constant) for child in children(term))
 
 
 def _list_named_values(term: Term) -> Iterator[Term]:

@@ -81,18 +81,24 @@ def _with_note(subject: Subject, message: str, *hints: str) -> Subject:
 
 
 def _list_added_parts(system: TransitionSystem, own: Term) -> list[Term]:
-    """What the configured predicate says about the variables that Init lacks, such as history variables.
+    """What the configured predicate says about the variables that are added later, such as history variables.
 
-    No part is included that could exclude a state of Init.
+    The parts cannot exclude a state of Init: each defines a new variable, or mentions only free ones.
     """
-    known = set(variables_in(own, system.definitions))
-    found = []
-    for part in all_conjuncts(system.init, system.own):
+    definitions, entry = system.definitions, system.module.scope.lookup("Next")
+    known = set(variables_in(own, definitions))
+    homes = {variable.scope for variable in known}
+    stepped = variables_in(entry.definition.body, definitions) if isinstance(entry, Defined) else ()
+    free = {v for v in system.variables if v not in known and (v.scope not in homes or v not in stepped)}
+    parts, found = [*all_conjuncts(system.init, system.own)], []
+    for part in parts:
         head = unfold_head(part, system.own)
-        about = head.args[0] if is_builtin(head, "=") and head.args[0] in map(ref, system.variables) else head
-        if (variables := variables_in(about, system.definitions)) and known.isdisjoint(variables):
-            found.append(part)
-    return found
+        if is_builtin(head, "=") and known.issuperset(variables_in(head.args[1], definitions)):
+            for variable in [v for v in free if ref(v) == head.args[0]]:
+                found.append(part)
+                free.remove(variable)
+                known.add(variable)
+    return [*found, *(part for part in parts if set() < set(variables_in(part, definitions)) <= free)]
 
 
 def _has_other_actions(subject: Subject) -> bool:

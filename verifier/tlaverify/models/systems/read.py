@@ -150,18 +150,20 @@ def read_claim(module: ModuleInfo, theorem: TheoremUnit) -> Claim | None:
 def read_premises(module: ModuleInfo, premises: Sequence[Term], place: Place) -> TransitionSystem | None:
     """The specification among the premises of a theorem, with any WF and SF beside it; None without one.
 
-    Other premises are made for the sake of an argument.  So is ``Inv /\\ [][Next /\\ ~A]_v``, unless the
-    module gives no specification a name.
+    Other premises are made for the sake of an argument.  So is ``Inv /\\ [][Next /\\ ~A]_v``, if the module
+    has named specifications, and none has these initial states and steps.
     """
     parts = list(premises)
     named = [part for part in parts if _is_specification(module, part, place)][:1]
     if named:
         parts = [*named, *(part for part in parts if _is_fairness(module, part))]
     whole = conjunction(parts)
-    if not named and (not _is_specification(module, whole, place) or specifications(module)):
-        return None
-    with suppress(DiagnosticError):
-        return _read(module, _shown(module, whole), whole, place)
+    if named or _is_specification(module, whole, place):
+        with suppress(DiagnosticError):
+            system = _read(module, _shown(module, whole), whole, place)
+            others = [] if named else [read_system(module, name) for name in specifications(module)]
+            if not others or any((s.init, s.next) == (system.init, system.next) for s in others):
+                return system
     return None
 
 

@@ -1,0 +1,6 @@
+---- MODULE M ----
+EXTENDS Base
+VARIABLE h
+HInit == x = 0 /\ h = x /\ h = 0
+HNext == Next /\ h' = x
+====

@@ -1,0 +1,6 @@
+---- MODULE Abs ----
+EXTENDS Integers
+CONSTANT N
+ASSUME N > 0
+VARIABLE x
+====
