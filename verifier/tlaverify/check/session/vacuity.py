@@ -41,12 +41,12 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Num, Symbol, Term, builtin, negation, ref
+from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
 from tlaverify.models.modelcheck.resources import ONE_PROCESS, Resources
 from tlaverify.models.modelcheck.results import ASSUMPTIONS, FAIRNESS, INITIAL, Check
-from tlaverify.models.states.assuming import conditions
 from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.explore import State
@@ -66,7 +66,7 @@ from tlaverify.solvers.schedule.worker_pool import WorkerPool
 _SHARES: Final = (0.1, 0.3, 1.0)
 """The shares of the portfolio's budget for the last search.  It gets as much work as the proof took."""
 _AXIOM_STEPS: Final = 20_000
-"""The evaluator's steps for each AXIOM: about 50 ms."""
+"""The evaluator's steps for each assumption: about 50 ms."""
 _LARGE_SIZE: Final = 6
 """With a faulty process, ``N > 3 * F`` needs four processes, and ``N > 5 * F`` six."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
@@ -336,11 +336,12 @@ def _satisfies_assumptions(instance: Instance) -> bool:
     """Whether all assumptions are known to be true, apart from the AXIOMs without constants."""
     system = instance.system
     needed = _without_axioms(initiation(system, builtin("FALSE"))).hypotheses
-    facts = tuple(fact for fact in system.assumptions if fact.hypothesis in needed)
-    about_constants = Instance(replace(system, assumptions=facts, fairness=()), instance.constants)
-    with suppress(*_UNEXPLORED):
-        return not conditions(about_constants)
-    return False
+    facts = (fact.hypothesis.statement for fact in system.assumptions if fact.hypothesis in needed)
+    given = {symbol: own for symbol, own in instance.replaced.items() if symbol.kind is Kind.CONSTANT}
+    meaning = Interpretation(
+        instance.constants, definitions={**system.definitions, **given}, steps=_AXIOM_STEPS
+    )
+    return all(truth(fact, meaning) is True for fact in facts if isinstance(fact, Term))
 
 
 def _has_initial_state(system: TransitionSystem, sets: Sequence[Symbol]) -> bool:
