@@ -115,12 +115,18 @@ class VacuityCheck:
     """Checks the premises of proofs in one module.  Its methods raise KeyboardInterrupt.
 
     work  the nominal seconds of the hardest proof step; 0 if that is not known.
+    refuter  that of ``Options``.  Here it finds a model of the assumptions, which only removes a doubt.
     """
 
     def __init__(
-        self, options: Options, pool: WorkerPool | None, work: float = 0.0, resources: Resources = ONE_PROCESS
+        self,
+        options: Options,
+        pool: WorkerPool | None,
+        work: float = 0.0,
+        resources: Resources = ONE_PROCESS,
+        refuter: str = REFUTER,
     ) -> None:
-        self._options, self._pool, self._resources = options, pool, resources
+        self._options, self._pool, self._resources, self._refuter = options, pool, resources, refuter
         whole = load_portfolio(options.portfolio).total * options.budget
         self._share = next((share for share in _SHARES if work <= share * whole), _SHARES[-1])
         self._assumptions: dict[frozenset[Term | Sequent], Vacuity | None] = {}
@@ -274,7 +280,7 @@ class VacuityCheck:
         question = replace(context, hypotheses=tuple(facts))
         if not thoroughly:
             return ask_quickly([question], self._options, self._pool)[question.id]
-        options = replace(self._options, refuter=REFUTER, parts=False, fail_fast=False, recheck=0.0)
+        options = replace(self._options, refuter=self._refuter, parts=False, fail_fast=False, recheck=0.0)
         limited = replace(options, budget=options.budget * self._share)
         return run_or_raise([question], limited, pool=self._pool)[0]
 
