@@ -8,10 +8,10 @@ from contextlib import suppress
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.readings import name_in_tlc
-from tlaverify.models.modelcheck.instances import SIZES, check_small_instances
+from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.model import symbols_under
 from tlaverify.models.modelcheck.results import ASSERTIONS, Check, CheckKind, Finding, Status
-from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants import SIZES, small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
