@@ -39,7 +39,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.evaluate.values import Boolean, Model, Value, boolean
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, boolean
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.states.constants.sizes import list_bounded
 from tlaverify.models.states.constants.sorts import sorts_of
@@ -101,7 +101,11 @@ class AssumptionFilter:
             return formula
         if self._narrows(formula) and self._is_implied(formula, ()):
             self.implied.add(as_parsed(formula))
-            return formula
+            # The type of a set or a function has quantifiers, and a second copy of them misleads the solvers.
+            left = (
+                self._values.get(formula.args[0]) if is_builtin_of(formula, ("\\in", "\\subseteq")) else None
+            )
+            return None if isinstance(left, frozenset | FiniteFunction) else formula
         wider = [*islice(self._list_wider(formula), 1)]
         if self._may_guess and self._is_implied(formula, [*self._accepted, *wider, *self._finite]):
             return formula
