@@ -115,7 +115,7 @@ class VacuityCheck:
     """Checks the premises of proofs in one module.  Its methods raise KeyboardInterrupt.
 
     work  the nominal seconds of the hardest proof step; 0 if that is not known.
-    refuter  that of ``Options``.  Here it finds a model of the assumptions, which only removes a doubt.
+    is_brief  whether to leave a doubt instead of searching long.  That suffices before there is a proof.
     """
 
     def __init__(
@@ -124,9 +124,9 @@ class VacuityCheck:
         pool: WorkerPool | None,
         work: float = 0.0,
         resources: Resources = ONE_PROCESS,
-        refuter: str = REFUTER,
+        is_brief: bool = False,
     ) -> None:
-        self._options, self._pool, self._resources, self._refuter = options, pool, resources, refuter
+        self._options, self._pool, self._resources, self._is_brief = options, pool, resources, is_brief
         whole = load_portfolio(options.portfolio).total * options.budget
         self._share = next((share for share in _SHARES if work <= share * whole), _SHARES[-1])
         self._assumptions: dict[frozenset[Term | Sequent], Vacuity | None] = {}
@@ -208,6 +208,8 @@ class VacuityCheck:
             if has_example(example, self._options, self._pool) or has_instance([*nonempty.values()]):
                 break
             thoroughly = not self._ask(context, wanted, thoroughly=False).proved
+            if thoroughly and self._is_brief:
+                return Vacuity(UNDECIDED, ASSUMPTIONS, facts)
             if thoroughly and not (result := self._ask(context, wanted, thoroughly)).proved:
                 return None if isinstance(result.verdict, Refuted) else Vacuity(UNDECIDED, ASSUMPTIONS, facts)
             core = self._minimise(context, wanted, thoroughly)
@@ -280,7 +282,7 @@ class VacuityCheck:
         question = replace(context, hypotheses=tuple(facts))
         if not thoroughly:
             return ask_quickly([question], self._options, self._pool)[question.id]
-        options = replace(self._options, refuter=self._refuter, parts=False, fail_fast=False, recheck=0.0)
+        options = replace(self._options, refuter=REFUTER, parts=False, fail_fast=False, recheck=0.0)
         limited = replace(options, budget=options.budget * self._share)
         return run_or_raise([question], limited, pool=self._pool)[0]
 

@@ -12,16 +12,15 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.verification_conditions import initiation
-from tlaverify.solvers.schedule.options import REFUTER
 
 
 def require_consistent(
-    problem: Problem, prover: Prover, work: float = 0.0, refuter: str = REFUTER
+    problem: Problem, prover: Prover, work: float = 0.0, is_brief: bool = False
 ) -> tuple[Hypothesis, ...]:
     """Return the assumptions if no constants were found that satisfy them, and otherwise ().
 
     work  the nominal seconds that the hardest proof step took; 0 if there is no proof yet.
-    refuter  as for ``VacuityCheck``.
+    is_brief  as for ``VacuityCheck``.
 
     Raises DiagnosticError if the assumptions are contradictory, or leave a set empty.
     """
@@ -30,7 +29,7 @@ def require_consistent(
     context = context_of_assumptions(
         initiation(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
     )
-    found = context and VacuityCheck(prover.options, prover.pool, work, refuter=refuter).check_assumptions(
+    found = context and VacuityCheck(prover.options, prover.pool, work, is_brief=is_brief).check_assumptions(
         context, system
     )
     if found and found.is_evidence:

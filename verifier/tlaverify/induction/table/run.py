@@ -218,7 +218,8 @@ class _Run:
         self.cells.theorems.require_no_assumption()
         if not (self._options.fixed_constants and self._fixed.decider.constants.is_given):
             self._unmet = self._search_unless_failed(
-                "contradiction", lambda: require_consistent(self._problem, self._context.prover, refuter="")
+                "contradiction",
+                lambda: require_consistent(self._problem, self._context.prover, is_brief=True),
             )
 
     def certify(self) -> None:
