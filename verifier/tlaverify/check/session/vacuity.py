@@ -323,7 +323,7 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
     """The TLC model's constants and small ones, if no ASSUME is false and none of the sets is empty."""
 
     def list_candidates() -> Iterator[Instance]:
-        for size in (*SIZES, 1, _LARGE_SIZE):
+        for size in (1, *SIZES, _LARGE_SIZE):  # the search for values fails slowly, and least often for 1
             with suppress(*_UNEXPLORED):
                 yield from small_instances(system, size, explores=False)
         if isinstance(system, SystemWithExamples) and system.examples:
