@@ -323,9 +323,14 @@ def _list_instances(system: TransitionSystem, sets: Sequence[Symbol]) -> Iterato
     """The TLC model's constants and small ones, if no ASSUME is false and none of the sets is empty."""
 
     def list_candidates() -> Iterator[Instance]:
-        for size in (1, *SIZES, _LARGE_SIZE):  # the search for values fails slowly, and least often for 1
-            with suppress(*_UNEXPLORED):
+        has_some = False
+        for size in (1, *SIZES, _LARGE_SIZE):
+            try:
                 yield from small_instances(system, size, explores=False)
+                has_some = True
+            except _UNEXPLORED:
+                if has_some:  # the search has reached its limit, and would take even longer for the next size
+                    break
         if isinstance(system, SystemWithExamples) and system.examples:
             yield Instance(system, {**system.examples, **system.atoms})
 

@@ -65,17 +65,20 @@ def small_instances(
     States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotExplored if
     no values satisfy the ASSUMEs, or if the states cannot be explored for any of them.
     """
-    if not explores:
-        chooser = _Chooser(with_operators(system), size, given or {}, sizes or {})
-        if (first := next(chooser.choose(()), None)) is None:
-            raise chooser.refuse()
-        return (_with(chooser.system, first, size),)
     known = _CHOICE_CACHE.setdefault(system, {})
-    key = size, tuple((given or {}).items()), tuple((sizes or {}).items())
-    if key in known:
+    key = size, tuple((given or {}).items()), tuple((sizes or {}).items()), explores
+    if known.get(key):
         return tuple(_with(with_operators(system), constants, size) for constants in known[key])
-    found = _instances(_Chooser(with_operators(system), size, given or {}, sizes or {}))
+    chooser = _Chooser(with_operators(system), size, given or {}, sizes or {})
+    if explores:
+        found = _instances(chooser)
+    elif key not in known:  # a search that fails takes longest, so it is not repeated
+        found = tuple(_with(chooser.system, first, size) for first in itertools.islice(chooser.choose(()), 1))
+    else:
+        found = ()
     known[key] = [instance.constants for instance in found]
+    if not found:
+        raise chooser.refuse()
     return found
 
 
