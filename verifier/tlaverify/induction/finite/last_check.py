@@ -6,7 +6,7 @@ test sees a fault in the splitting, in the encoder, or in the choice of bounds. 
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -43,8 +43,9 @@ _WALK_STEPS: Final = 25
 _SUCCESSORS: Final = 10
 _ITERATIONS: Final = 2_000
 """The work of generated code for one drawn state.  With these limits, most tests take 0.1 s."""
-_SLOW_TRIES: Final = 2
-"""A conjunct that generated code cannot finish is dropped after so many more states."""
+_FIRST_LIMIT: Final = 100
+_BUDGET_OF_FORMULA: Final = 60_000
+"""The iterations for a conjunct in one state, and in all states."""
 _ARGUMENT_ITERATIONS: Final = 2_000
 """A step of a trace is shown without its arguments if they take longer to find."""
 _NO_VALUE: Final = (NotExplored, OutOfSteps, RecursionError)
@@ -69,7 +70,8 @@ class LastCheck:
         self._instance = instance.for_system(replace(self._system, actions=(whole,)), more)
         self._instance.work.is_bounded = True
         self._reached: Reached | None = None
-        self._failures: Final = Counter[Term]()
+        self._spent: Final = Counter[Term]()
+        self._limits: Final = defaultdict[Term, int](lambda: _FIRST_LIMIT)
         self._has_value = self._has_stepped = False
 
     @property
@@ -198,22 +200,24 @@ class LastCheck:
         return holds
 
     def _evaluate(self, formula: Term, states: Sequence[Row]) -> bool | None:
-        instance, failures = self._instance, self._failures[formula]
-        if failures > _SLOW_TRIES:
-            return None
-        self._failures[formula] += bool(failures)
+        """Each formula has a budget.  The more iterations it needs in a state, the fewer states it gets."""
+        instance = self._instance
         states = states if instance.reads(formula).after else states[:1]
-        try:
+        while (spent := self._spent[formula] + (limit := self._limits[formula])) <= _BUDGET_OF_FORMULA:
+            self._spent[formula] = spent
             # Generated code asks the evaluator for what it cannot list, which takes a thousand times as long.
-            with instance.allowing(_ITERATIONS * _SUCCESSORS, answers=_SLOW_TRIES if failures else 0):
-                value = bool(instance.call(instance.predicate(formula), *states))
-        except OutOfSteps:
-            self._failures[formula] += 1
-            return None
-        except (NotExplored, RecursionError):
-            return None
-        self._has_value |= bool(instance.reads(formula).now)
-        return value
+            answers = 2 if limit > _ITERATIONS * 2 else 0
+            try:
+                with instance.allowing(limit, answers=answers):
+                    value = bool(instance.call(instance.predicate(formula), *states))
+            except OutOfSteps:
+                self._limits[formula] *= 4
+                continue
+            except (NotExplored, RecursionError):
+                return None
+            self._has_value |= bool(instance.reads(formula).now)
+            return value
+        return None
 
     def _is_real(self, drawn: DrawnState, formula: Term) -> bool:
         meaning = self._fixed.interpret(drawn.state, None, drawn.witnesses)
