@@ -61,12 +61,12 @@ Small == x < 10"""
     assert run(["infer", str(tmp_path / "M.tla"), "--jobs", "1"]) == 0
 
 
-def test_a_state_without_a_fair_continuation_is_no_violation(tmp_path: Path) -> None:
+def test_a_state_without_a_fair_continuation_is_no_violation_and_no_pass(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Go(a, b) == x = a /\ x' = b
 Spec == x = 0 /\ [][Go(0, 1) \/ Go(0, 2)]_x /\ WF_x(x # 5 /\ Go(1, 3))
 P == ~<>(x = 1)"""
-    assert check(tmp_path, body) == 0
+    assert check(tmp_path, body) == 11
 
 
 @pytest.mark.parametrize(
