@@ -71,7 +71,8 @@ def with_consistency(
         consistency = _cached_results(module, [*contexts.values()], memory)
         asked = [c for c in contexts.values() if c.id not in consistency]
         computed = _satisfied(module, asked, dependencies(), options, pool) if asked else {}
-        computed |= check_consistency([c for c in asked if c.id not in computed], options, pool)
+        if left := [c for c in asked if c.id not in computed]:  # a cached run must not import the solvers
+            computed |= check_consistency(left, options, pool)
         if memory is not None and asked:
             lasting = [c for c in asked if computed[c.id].reproducible]
             stored = [(c, [_fact_indices(c, computed[c.id]), computed[c.id].cut_short]) for c in lasting]
