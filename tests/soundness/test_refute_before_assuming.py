@@ -78,6 +78,14 @@ def test_the_wording_of_the_assume_does_not_matter(stated: str, verify: Verify) 
     assert code != 0 and "add ASSUME 0 < Retries" in output
 
 
+def test_an_order_passes_on_the_negative_numbers_of_a_type(tmp_path: Path) -> None:
+    lines = ["EXTENDS Integers", "CONSTANTS Low, High", r"ASSUME Low \in Int /\ Low <= High", "VARIABLE x"]
+    lines += [r"Spec == x = 0 /\ [][x' = x]_x", "Inv == x <= High"]
+    (tmp_path / "M.tla").write_text("\n".join(["---- MODULE M ----", *lines, "===="]))
+    (tmp_path / "M.cfg").write_text("SPECIFICATION Spec CONSTANTS Low = 1 High = 2 INVARIANT Inv")
+    assert run(["inductive", str(tmp_path / "M.tla"), "--no-cache"]) == 10
+
+
 def test_a_type_with_a_label_is_not_narrowed_to_numbers(verify: Verify) -> None:
     edit("Retry.tla", r"Retries \in Nat", r'Retries \in Nat \cup {"unlimited"}')
     edit("Retry.tla", "tries <= Retries", r"Retries \in Nat")

@@ -69,6 +69,8 @@ class StatedConstants:
             return is_builtin(guess, "=") and guess.args[0] == ref(constant)
         if guess == builtin("\\in", ref(constant), builtin("Int")):  # unless it may be "unlimited"
             return any(map(self._is_label, reached_subterms([part], self._system.own)))
+        if guess == builtin("\\in", ref(constant), builtin("Nat")) and self._is_only_ordered(constant):
+            return False
         if is_builtin(guess, "\\notin") and isinstance(null := guess.args[0], Str):
             # ``\A n \in Node : Weight[n] > 0`` looks like a type, but does not allow "none" as a node.
             is_allowed = holds_in_model(self._system, part, {constant: frozenset([null.value])})
@@ -76,6 +78,17 @@ class StatedConstants:
         claim = guess.body if isinstance(guess, Bind) else guess
         if is_builtin_of(claim, _MEMBERSHIPS) or _is_disjointness(claim):
             return self._may_give_type(part, constant, guess)
+        return True
+
+    def _is_only_ordered(self, constant: Symbol) -> bool:
+        """Whether the ASSUMEs only compare it with constants of which they say no more: ``Soft <= Hard``."""
+        related = [constant]
+        for one in related:  # grows during the iteration
+            for part in (part for part in self.parts if one in self.list_constants(part)):
+                constants = self.list_constants(part)
+                if not is_builtin_of(part, ("<", "<=")) or {*part.args} != {*map(ref, constants)}:
+                    return False
+                related += (other for other in constants if other not in related)
         return True
 
     def _may_give_type(self, part: Term, constant: Symbol, guess: Term) -> bool:
