@@ -202,6 +202,8 @@ def test_invariants_that_are_proved_alone_are_proved_together(
     capsys: pytest.CaptureFixture[str], model: str, invariants: str
 ) -> None:
     flags = [word for name in invariants.split() for word in ("-p", name)]
+    # The ASSUME allows no skew, too.  The search finds lemmas only for some skew, and must not guess that.
+    flags += ["--assume", "0 < MaxSkew"] if model == "lease/MC" else []
     found = infer(capsys, str(MODELS.parent / "reviews" / model), *flags)
     assert statuses(found) == dict.fromkeys(invariants.split(), "proved")
 
