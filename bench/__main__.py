@@ -18,6 +18,7 @@ SCRIPTS: Final = {
         "exploration": "measure how soon the exploration of a model finds bugs",
         "large_models": "explore large public models, side by side with TLC",
         "throughput": "count the states that TLC and we find in a minute of industrial models",
+        "known": "check all invariants that are known to be inductive, beside another revision",
         "inductive": "measure verify inductive after a change of one conjunct",
         "hint_times": "compare how soon two revisions name a missing citation",
         "calibration": "compare the units of the budget with CPU time",
