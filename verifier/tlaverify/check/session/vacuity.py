@@ -41,7 +41,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, negation, ref
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, negation, ref
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.evaluate.evaluate import Interpretation, truth
 from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
@@ -374,7 +374,14 @@ def _lacks_initial_state(system: TransitionSystem) -> bool:
         return False
 
     parts = reached_subterms([system.init], system.own) if system.constants else ()
-    if any(isinstance(part, Num) and part.value > max(SIZES) for part in parts):  # it may need so many
+    if any(map(_may_need_large_constants, parts)):
         return False
     instances = [*filter(_satisfies_assumptions, _list_instances(system, ()))]
     return bool(instances) and all(map(is_empty, instances))
+
+
+def _may_need_large_constants(term: Term) -> bool:
+    """Whether an initial predicate with this part may have states only beyond the small instances."""
+    if isinstance(term, Num):
+        return term.value > max(SIZES)
+    return isinstance(term, Apply) and term.op.name in ("Cardinality", "*", "^")

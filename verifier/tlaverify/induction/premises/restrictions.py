@@ -27,6 +27,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Apply,
     Bind,
+    Level,
     Num,
     Str,
     Symbol,
@@ -80,7 +81,8 @@ class AssumptionFilter:
         Those of the module that defines the steps belong to the specification.  Any other is only a guess.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
-        used = (system.own.get(s) for s in symbols_in(conjunction([system.init, system.next]), system.own))
+        actions = (s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
+        used = map(system.own.get, actions)
         files = {definition.place.path for definition in used if definition and definition.place}
         for formula, fact in list_instantiated_assumptions(system.module).items():
             if fact.place.path in files or (self._may_guess and not own.speak_about(formula)):

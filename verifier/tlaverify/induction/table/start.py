@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import takewhile
 
 from tlaverify.induction.premises.shapes import list_assigned, list_typed
 from tlaverify.induction.question.subject import Subject
@@ -50,12 +51,16 @@ def with_own_init(subject: Subject, invariants: Sequence[Term]) -> Subject:
     own = _find_own_init(system)
     if own is None or unfold_head(own, system.own) == unfold_head(system.init, system.own):
         return subject
-    if added := _list_added_parts(system, own):
-        own = conjunction([own, *added])
-        if _list_parts(own, system) == _list_parts(system.init, system):
-            return subject
     initial, candidate = (_list_parts(formula, system) for formula in (system.init, conjunction(invariants)))
     restates = bool(candidate) and candidate <= initial
+    extends = not restates and _list_conjuncts(own, system) <= _list_conjuncts(system.init, system)
+    harmless, narrowing = _list_added_parts(system, own, extends)
+    if narrowing:
+        message = f"a state of {show(own)} is checked only if it can satisfy {show(conjunction(narrowing))}"
+        subject = _with_note(subject, message)
+    own = conjunction([own, *harmless, *narrowing])
+    if (harmless or narrowing) and _list_conjuncts(own, system) == _list_conjuncts(system.init, system):
+        return subject
     if not restates and (subject.is_named or _has_other_actions(subject)):
         message = f"the table starts from {show(system.init)}, so {show(own)} is not checked"
         return _with_note(subject, message)
@@ -80,25 +85,44 @@ def _with_note(subject: Subject, message: str, *hints: str) -> Subject:
     return replace(subject, warnings=(*subject.warnings, note))
 
 
-def _list_added_parts(system: TransitionSystem, own: Term) -> list[Term]:
+def _list_added_parts(system: TransitionSystem, own: Term, extends: bool) -> tuple[list[Term], list[Term]]:
     """What the configured predicate says about the variables that are added later, such as history variables.
 
-    The parts cannot exclude a state of Init: each defines a new variable, or mentions only free ones.
+    Returns the parts that cannot exclude a state of Init, and those that might.
+
+    extends  whether the predicate only adds to Init.  If not, a part about old variables is a claim to check.
     """
-    definitions, entry = system.definitions, system.module.scope.lookup("Next")
-    known = set(variables_in(own, definitions))
-    homes = {variable.scope for variable in known}
-    stepped = variables_in(entry.definition.body, definitions) if isinstance(entry, Defined) else ()
-    free = {v for v in system.variables if v not in known and (v.scope not in homes or v not in stepped)}
-    parts, found = [*all_conjuncts(system.init, system.own)], []
-    for part in parts:
+    definitions = system.definitions
+    known, free = set(variables_in(own, definitions)), _list_added_variables(system, own)
+    harmless, others = [], []
+    for part in all_conjuncts(system.init, system.own):
         head = unfold_head(part, system.own)
-        if is_builtin(head, "=") and known.issuperset(variables_in(head.args[1], definitions)):
-            for variable in [v for v in free if ref(v) == head.args[0]]:
-                found.append(part)
-                free.remove(variable)
-                known.add(variable)
-    return [*found, *(part for part in parts if set() < set(variables_in(part, definitions)) <= free)]
+        is_ready = is_builtin(head, "=") and known.issuperset(variables_in(head.args[1], definitions))
+        if defined := {v for v in free if is_ready and ref(v) == head.args[0]}:
+            harmless.append(part)
+            free -= defined
+            known |= defined
+        else:
+            others.append(part)
+    narrowing = []
+    for part in others:
+        mentioned = set(variables_in(part, definitions))
+        has_constants = not set(system.constants).isdisjoint(symbols_under([part], definitions))
+        if mentioned and mentioned <= free and not has_constants:
+            harmless.append(part)
+        elif mentioned & free and (extends or mentioned <= free):
+            narrowing.append(part)
+    return harmless, narrowing
+
+
+def _list_added_variables(system: TransitionSystem, own: Term) -> set[Symbol]:
+    """Those that the module's own Init cannot have forgotten: they come after it, or its Next lacks them."""
+    definitions, scope = system.definitions, system.module.scope
+    entry, spec = scope.lookup("Next"), own_spec(system.module)
+    steps = entry.definition.body if isinstance(entry, Defined) else (spec or system).next
+    earlier = set(takewhile(lambda name: name != "Init", scope.names))
+    forgotten = {variable for variable in variables_in(steps, definitions) if variable.name in earlier}
+    return set(system.variables) - forgotten - set(variables_in(own, definitions))
 
 
 def _has_other_actions(subject: Subject) -> bool:
@@ -127,11 +151,17 @@ def _restates_one(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
 
 
 def _find_own_init(system: TransitionSystem) -> Term | None:
-    entry = system.module.scope.lookup("Init")
+    """``Init``, with the conjuncts that the module's own ``Spec`` adds to it."""
+    entry, spec = system.module.scope.lookup("Init"), own_spec(system.module)
     if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.STATE:
-        return ref(entry.definition.symbol)
-    own = own_spec(system.module)
-    return None if own is None else own.init
+        init = ref(entry.definition.symbol)
+        if spec is None or not _list_conjuncts(init, system) < _list_conjuncts(spec.init, system):
+            return init
+    return None if spec is None else spec.init
+
+
+def _list_conjuncts(formula: Term, system: TransitionSystem) -> set[Term]:
+    return {canonical(unfold_head(part, system.own)) for part in all_conjuncts(formula, system.own)}
 
 
 def _list_parts(formula: Term, system: TransitionSystem) -> set[Term]:

@@ -27,7 +27,7 @@ _MARK: Final = "\\* verify inductive rewrites only the parts with these digests:
 _END: Final = "\\* (end of the digests)"
 """Without it, a comment of the user with a commit's hash would look like one more line of digests."""
 _DIGESTS: Final = re.compile(
-    rf"{re.escape(_MARK)}$((?:\n\\\*(?: [0-9a-f]{{12}})+$)*)(?:\n{re.escape(_END)}$)?\n?", re.MULTILINE
+    rf"{re.escape(_MARK)} *$((?:\n\\\*(?: [0-9a-f]{{12}})+ *$)*)(?:\n{re.escape(_END)} *$)?\n?", re.MULTILINE
 )
 _RETIRED: Final = "\\* No longer part of the proof:"
 

@@ -1,0 +1,3 @@
+---- MODULE Vars ----
+VARIABLES y
+====
