@@ -20,7 +20,6 @@ SCRIPTS: Final = {
         "throughput": "count the states that TLC and we find in a minute of industrial models",
         "known": "check all invariants that are known to be inductive, beside another revision",
         "inductive": "measure verify inductive after a change of one conjunct",
-        "hint_times": "compare how soon two revisions name a missing citation",
         "calibration": "compare the units of the budget with CPU time",
         "passes": "count what each pass of the portfolio proves, for docs/budgets.md",
     },

@@ -84,7 +84,9 @@ def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[st
     """Run one input.  After ``limit`` CPU seconds, Ctrl-C makes it print the cells that it has."""
     is_own = row["repository"] == "."
     module = (ROOT if is_own else folder / row["repository"].replace("/", "+")) / row["module"]
-    options = [str(ROOT / word) if word.startswith("specs/") else word for word in shlex.split(row["options"])]
+    options = [
+        str(ROOT / word) if word.startswith("specs/") else word for word in shlex.split(row["options"])
+    ]
     command = [*verify, "inductive", module.name, *options, "--json", "--jobs", "1", "--no-cache"]
     with tempfile.TemporaryDirectory() as scratch, tempfile.TemporaryFile("w+", encoding="utf-8") as output:
         copy_without_theorems(module, Path(scratch))
@@ -139,7 +141,9 @@ def main() -> int:
     outcomes: dict[str, Sequence[Outcome]] = {}
     with ThreadPoolExecutor(len(builds)) as threads:
         for row in list_rows(flags.names):
-            own = outcomes[row["name"]] = [*threads.map(partial(measure, row, flags.folder, flags.limit), builds)]
+            own = outcomes[row["name"]] = [
+                *threads.map(partial(measure, row, flags.folder, flags.limit), builds)
+            ]
             print(f"| {row['name']:34} | {' | '.join(map(str, own))} |", flush=True)
     return int(bool(flags.against) and not compare(outcomes))
 

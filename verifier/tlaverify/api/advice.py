@@ -2,54 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final
 
-from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.suggest_infer import infer_hints, not_inductive
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.hints import CitationSearch, trace_hints
-from tlaverify.check.session.project import Find, Project, SelectedModule
+from tlaverify.check.session.project import Find, Project
 from tlaverify.check.session.results import Run
-from tlaverify.check.session.run import Observer
-from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.record import ModuleRecord
-from tlaverify.solvers.schedule.result import Result
 
 
 class _Changed(Exception):
     """A module has no record."""
-
-
-class EarlyHints(Observer):
-    """Passes a run's events on, and looks for missing citations between its quick and its long passes."""
-
-    def __init__(self, observer: CheckObserver, search: CitationSearch) -> None:
-        self._observer: Final = observer
-        self._search: Final = search
-        self.on_postponed = self._suggest
-
-    @contextmanager
-    def watch(self, batch: Sequence[SelectedModule]) -> Iterator[Callable[[Result], None]]:
-        with self._observer.watch(batch) as show:
-
-            def on_result(result: Result) -> None:
-                self._search.results[result.place.path, result.id] = result
-                show(result)
-
-            yield on_result
-
-    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
-        self._observer.warn(diagnostics)
-
-    def _suggest(self, postponed: Sequence[Obligation]) -> None:
-        with suppress(Exception):  # a defect here must not end a run that may still pass
-            for obligation, missing in self._search.find_quickly(postponed):
-                self._observer.on_hint(f"still trying {obligation.step}; {missing.advice()}")
 
 
 class Advice:
@@ -94,7 +61,7 @@ class Advice:
             return list(self._lines)
         modules = project.modules
         try:
-            lines = search.hint_lines(run)
+            lines = search.hint_lines()
             lines += trace_hints(run, modules) or infer_hints(modules, not_inductive(run.results))
         except KeyboardInterrupt:  # the run's results are shown without suggestions
             return []

@@ -20,9 +20,6 @@ class CheckObserver(Observer):
     def on_read(self, project: Project) -> None:
         """The selected modules were read; their proofs are next."""
 
-    def on_hint(self, line: str) -> None:
-        """A citation mends a step whose long passes are still to come."""
-
     def on_status(self, line: str) -> None:
         """The progress of an exploration.  Raise KeyboardInterrupt to stop it."""
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.api.accounting import left_out_models, selection_notes, unchecked_arguments
-from tlaverify.api.advice import Advice, EarlyHints
+from tlaverify.api.advice import Advice
 from tlaverify.api.check_observer import CheckObserver
 from tlaverify.api.check_request import CheckRequest
 from tlaverify.api.job import Job, Module, ModuleText
@@ -226,9 +226,9 @@ def _check_proofs(
         selection.project or _read_proofs(selection, request, advice, caches, pool)
     )
     observer.on_read(project)
-    search = CitationSearch(project, options, pool, caches)
-    watcher = EarlyHints(observer, search) if request.advise else observer
-    run = check_project(project, options, pool, watcher, caches, confirm=request.confirm, started=started).run
+    run = check_project(
+        project, options, pool, observer, caches, confirm=request.confirm, started=started
+    ).run
     if request.confirm_tlapm and not run.interrupted:
         from tlaverify.check.session.tlapm import confirmed_by_tlapm
 
@@ -236,7 +236,7 @@ def _check_proofs(
     project = replace(project, diagnostics=run.diagnostics)
     hints = []
     if request.advise and selection.proofs is not None:
-        hints = advice.lines(run, project, search)
+        hints = advice.lines(run, project, CitationSearch(project, run, options, pool, caches))
         run = replace(run, wall_s=time.perf_counter() - started)  # the user has waited for the advice, too
         if not (
             run.interrupted or project.unreadable or project.unmatched or selection.models or selection.tables
@@ -359,9 +359,6 @@ class _Reporter(CheckObserver):
 
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         return nullcontext(lambda result: self._job.on_progress(f"{result.id}: {word(result.verdict)}"))
-
-    def on_hint(self, line: str) -> None:
-        self._job.on_progress(line)
 
     def on_status(self, line: str) -> None:
         self._job.report(line)

@@ -53,11 +53,9 @@ class Refutation:
         return counterexample_object(self.reading)
 
 
-def refute(obligation: Obligation, is_quick: bool = False) -> Refutation | None:
+def refute(obligation: Obligation) -> Refutation | None:
     """A counterexample in the smallest scopes, or in scopes derived from a few models; or None."""
-    found = find_counterexample(
-        obligation, QUICK, budget=4_000_000, candidates=_MAX_MODEL_SCOPES, is_quick=is_quick
-    )
+    found = find_counterexample(obligation, QUICK, budget=4_000_000, candidates=_MAX_MODEL_SCOPES)
     if found is None:
         return None
     found = with_short_names(obligation, found)

@@ -103,7 +103,7 @@ def test_facts_that_contradict_are_not_suggested(missing) -> None:  # type: igno
     assert (found["facts"], found["unproved"]) == (["Wrong"], {}), "the true twin"
 
 
-def test_many_steps_get_their_hints_before_their_verdicts(loaded: str, tmp_path: Path) -> None:
+def test_each_of_many_steps_gets_its_hint(loaded: str, tmp_path: Path) -> None:
     steps = "".join(f"D{n} == {n}\nTHEOREM T{n} == D{n} = {n} OBVIOUS\n" for n in range(4))
     (tmp_path / "Many.tla").write_text(f"---- MODULE Many ----\n{steps}====\n", encoding="utf-8")
     done = subprocess.run(
@@ -112,7 +112,6 @@ def test_many_steps_get_their_hints_before_their_verdicts(loaded: str, tmp_path:
     )  # fmt: skip
     assert done.returncode == 11
     for n in range(4):
-        assert f"still trying Many!T{n}; it is proved with this cited too, add: DEF D{n}" in done.stderr
         assert f"hint: Many!T{n} is proved with this cited too, add: DEF D{n}" in done.stdout
 
 
@@ -152,12 +151,12 @@ def check_text(
 def test_a_step_that_nothing_cites_is_tried_first(loaded: str, tmp_path: Path) -> None:
     chain = "<1>2. 2 = 2 OBVIOUS\n" + "".join(f"<1>{n}. {n} = {n} BY <1>{n - 1}\n" for n in range(3, 30))
     text = f"B == 1\nA == B\nTHEOREM T == A = 1\n<1>1. A = 1 BY DEF A, B\n{chain}<1> QED BY <1>29"
-    assert "cited too, add: <1>1\n" in check_text(loaded, tmp_path, text).stderr
+    assert "cited too, add: <1>1\n" in check_text(loaded, tmp_path, text).stdout
 
 
 def test_a_definition_is_found_behind_a_folded_and_an_expanded_one(loaded: str, tmp_path: Path) -> None:
     text = "One == 1\nFolded == One\nOpen == One\nTHEOREM T == <<Folded, Open>> = <<Folded, 1>> BY DEF Open"
-    assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text).stderr
+    assert "cited too, add: DEF One\n" in check_text(loaded, tmp_path, text).stdout
 
 
 def test_expanding_enabled_is_suggested(loaded: str, tmp_path: Path) -> None:
@@ -165,18 +164,17 @@ def test_expanding_enabled_is_suggested(loaded: str, tmp_path: Path) -> None:
     assert "cited too, add: ExpandENABLED\n" in check_text(loaded, tmp_path, text).stdout
 
 
-def test_an_unchecked_early_hint_is_withdrawn_if_its_fact_is_false(loaded: str, tmp_path: Path) -> None:
+def test_a_false_fact_outside_the_selection_is_not_suggested(loaded: str, tmp_path: Path) -> None:
     text = "B == 1\nA == B\nLEMMA Two == A = 2 BY DEF A, B\nTHEOREM T == A > 0 OBVIOUS"
     done = check_text(loaded, tmp_path, text, "M!T")
-    assert "add: Two (but Two is not checked yet)" in done.stderr
     assert done.returncode == 11 and "add: Two" not in done.stdout
-    assert "add: Two" not in check_text(loaded, tmp_path, text).stderr
+    assert "add: Two" not in check_text(loaded, tmp_path, text).stdout
 
 
 def test_a_small_counterexample_comes_before_a_hint(loaded: str, tmp_path: Path) -> None:
     text = "CONSTANT S\nLEMMA Bad == S # {} OBVIOUS\nTHEOREM T == \\E a \\in S : TRUE OBVIOUS"
     done = check_text(loaded, tmp_path, text, "M!T")
-    assert done.returncode == 10 and "add: Bad" not in done.stderr
+    assert done.returncode == 10 and "add: Bad" not in done.stdout
 
 
 def test_a_hint_does_not_rely_on_a_solver_that_was_left_out(loaded: str, tmp_path: Path) -> None:

@@ -61,19 +61,3 @@ def test_without_a_refuter_nothing_is_refuted(obligations: list[Obligation]) -> 
     (broken,) = run(obligations[1:2], Options(jobs=1)).results
     assert isinstance(broken.verdict, Unknown)
     assert not {a.name for a in broken.attempts} <= CHEAP
-
-
-def test_long_passes_wait_for_all_quick_ones_and_change_no_result(obligations: list[Obligation]) -> None:
-    options, events = Options(jobs=1, refuter=REFUTER), list[object]()
-    kept, broken, hidden = (o.id for o in obligations)
-    plain = run(obligations[::-1], options)
-    rounds = run(
-        obligations[::-1],
-        options,
-        lambda r: events.append(r.id),
-        on_postponed=lambda left: events.append([o.id for o in left]),
-    )
-    assert events == [broken, kept, [hidden], hidden]
-    for one, other in zip(plain.results, rounds.results, strict=True):
-        assert (type(one.verdict), one.work) == (type(other.verdict), other.work)
-        assert [(a.name, a.digest) for a in one.attempts] == [(a.name, a.digest) for a in other.attempts]

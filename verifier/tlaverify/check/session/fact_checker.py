@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from tlaverify.check.session.contexts import proves_anything
 from tlaverify.check.session.results import covers
@@ -16,8 +16,6 @@ if TYPE_CHECKING:
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
-
-NOT_CHECKED: Final = "not checked yet"
 
 
 class FactChecker(Standing):
@@ -36,13 +34,10 @@ class FactChecker(Standing):
         super().__init__(project, options, pool)
         self._results = {} if results is None else results
 
-    def __call__(
-        self, obligation: Obligation, added: Sequence[Hypothesis], only_selected: bool = False
-    ) -> dict[Hypothesis, str]:
+    def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
         """Return the problem of each fact in ``added``. Facts without a problem are omitted.
 
-        A problem is "contradictory", "refuted", "unknown", "omitted" or "error".  With ``only_selected``,
-        it is NOT_CHECKED for a fact that the run would not prove anyway.
+        A problem is "contradictory", "refuted", "unknown", "omitted" or "error".
         """
         module = next(
             (m for m in self._project.modules for t in m.theorems if covers(t.outline.id, obligation.step)),
@@ -52,21 +47,16 @@ class FactChecker(Standing):
             return {}
         if proves_anything(module, obligation, self._options, self._pool):
             return dict.fromkeys(added, "contradictory")
-        states = {fact: self._state(module, obligation, fact, only_selected) for fact in added}
+        states = {fact: self._state(module, obligation, fact) for fact in added}
         return {fact: state for fact, state in states.items() if state}
 
-    def _state(
-        self, module: SelectedModule, obligation: Obligation, fact: Hypothesis, only_selected: bool
-    ) -> str:
+    def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:
         if fact.is_assumption or not fact.name or fact.place is None:
             return ""
         is_step = fact.name.startswith("<")
         stated = self._step(module, obligation, fact.name) if is_step else self._stated(module, fact.place)
         if stated is None or self._is_known(stated):
             return ""
-        selected = {o.id for o in self._project.obligations}
-        if only_selected and not all(o.id in selected for o in stated.obligations):
-            return NOT_CHECKED
         return self._state_of(stated)
 
     def _is_known(self, stated: Stated) -> bool:

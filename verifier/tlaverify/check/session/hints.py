@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.verdict import Refuted, Unknown
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
     from tlaverify.solvers.schedule.options import Options
-    from tlaverify.solvers.schedule.result import Result
     from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _MAX_FAILED_STEPS: Final = 3
@@ -40,41 +39,23 @@ _MAX_STATES: Final = 1_000
 
 
 class CitationSearch:
-    """The search for the citations that the steps of a run lack.  Its methods raise KeyboardInterrupt.
+    """The search for the citations that the steps of a run lack.  Its methods raise KeyboardInterrupt."""
 
-    results  those of the run so far, by file and id.  A fact that they prove is not proved again.
-    """
-
-    def __init__(self, project: Project, options: Options, pool: WorkerPool, caches: Caches | None) -> None:
-        self._project, self._options, self._pool = project, options, pool
+    def __init__(
+        self, project: Project, run: Run, options: Options, pool: WorkerPool, caches: Caches | None
+    ) -> None:
+        self._project, self._run, self._options, self._pool = project, run, options, pool
         self._memory = None if caches is None else caches.modules
-        self._found: dict[tuple[str, str], MissingCitations | None] = {}
-        self.results: Final[dict[tuple[str, str], Result]] = {}
 
     @cached_property
     def _judge(self) -> FactChecker:
         from tlaverify.check.session.fact_checker import FactChecker
 
-        return FactChecker(self._project, self._options, self._pool, self.results)
+        results = {(result.place.path, result.id): result for result in self._run.results}
+        return FactChecker(self._project, self._options, self._pool, results)
 
-    def find_quickly(
-        self, asked: Sequence[Obligation], is_final: bool = False
-    ) -> Iterator[tuple[Obligation, MissingCitations]]:
-        """Try single citations for the first steps, with tiny budgets.
-
-        is_final  whether to prove a suggested fact that the run does not select.  That may take long.
-        """
-        from tlaverify.check.session.fact_checker import NOT_CHECKED
-
-        for obligation in asked[:_MAX_OWN]:
-            known = self._found.get(key := (obligation.place.path, obligation.id))
-            is_doubtful = known is not None and any(state == NOT_CHECKED for _, state in known.unproved)
-            if key not in self._found or (is_final and is_doubtful):
-                self._found[key] = self._try_candidates(obligation, is_final)
-            if missing := self._found[key]:
-                yield obligation, missing
-
-    def _try_candidates(self, obligation: Obligation, is_final: bool) -> MissingCitations | None:
+    def _try_candidates(self, obligation: Obligation) -> MissingCitations | None:
+        """Try single citations, with tiny budgets."""
         from tlaverify.check.session.trials import Trials
         from tlaverify.explain.citations.missing import (
             find_sufficient,
@@ -83,14 +64,14 @@ class CitationSearch:
         )
 
         candidates = list_candidates(obligation, self._list_neighbours(obligation))
-        judge = partial(self._judge, only_selected=not is_final)
         options = replace(self._options, budget=self._options.budget * _QUICK_BUDGET, trial=True)
         plain = Trials(options, self._pool, _QUICK_SHARE, self._memory, is_plain=True)
         full = Trials(options, self._pool, _QUICK_SHARE, self._memory)
         if found := try_expanding_enabled(obligation, plain):
             return found
         for is_plain, chosen in _ROUNDS:
-            if found := find_sufficient(obligation, candidates[chosen], plain if is_plain else full, judge):
+            trials = plain if is_plain else full
+            if found := find_sufficient(obligation, candidates[chosen], trials, self._judge):
                 return found
         return None
 
@@ -102,11 +83,12 @@ class CitationSearch:
                     return module.snapshot.obligations(theorem.outline.id)
         return ()
 
-    def hint_lines(self, run: Run) -> list[str]:
+    def hint_lines(self) -> list[str]:
         """Find a citation that makes each unknown step provable, or a premise that a cited lemma lacks.
 
         If there are many, only steps that do not cite their own assumptions get more than the quick tries.
         """
+        run = self._run
         unknown = {r.id for r in run.results if isinstance(r.verdict, Unknown)}
         failed = [o for o in self._project.obligations if o.id in unknown]
         if run.interrupted or run.stopped or not failed:
@@ -119,7 +101,7 @@ class CitationSearch:
 
         options, pool, memory = self._options, self._pool, self._memory
         few, first = len(unknown) <= _MAX_FAILED_STEPS, failed[:_MAX_FAILED_STEPS]
-        found = {obligation.id: missing for obligation, missing in self.find_quickly(failed, is_final=True)}
+        found = {o.id: missing for o in failed[:_MAX_OWN] if (missing := self._try_candidates(o))}
         asked = failed if few else [o for o in failed if o.unused_assumptions][:_MAX_OWN]
         asked = [o for o in asked if o.id not in found]
         proved = Trials(options, pool, len(first), memory)

@@ -33,9 +33,6 @@ STOPPED: Final = "not run: an earlier obligation was not proved"
 class Observer:
     """Receives the events of a run.  This class ignores them; subclasses display them."""
 
-    on_postponed: Callable[[Sequence[Obligation]], None] | None = None
-    """If set, it gets the obligations that the quick passes leave open, before any long pass runs."""
-
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         """Returns a function that is called with each result of the next modules, cached ones included.
 
@@ -174,13 +171,7 @@ def _run(
     with usage_problems():
         asked = [o for o in obligations if o.id not in cached]
         outcome = run_obligations(
-            asked,
-            options=options,
-            on_result=show,
-            cache=outcomes,
-            expected=expected,
-            pool=pool,
-            on_postponed=observer.on_postponed,
+            asked, options=options, on_result=show, cache=outcomes, expected=expected, pool=pool
         )
     halted = STOPPED if outcome.stopped else ""
     if outcome.interrupted:

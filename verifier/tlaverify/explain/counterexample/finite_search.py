@@ -41,8 +41,6 @@ _MAX_GATES: Final = 600_000
 """Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
 """Step limit for collecting an obligation's terms. The tests need 2,048."""
-_SMALL_CIRCUIT: Final = 200
-"""Up to this many nodes, a circuit is cheap enough for the quick passes."""
 _MAX_TRIES: Final = 10
 _LARGEST_NUMERAL: Final = 24
 """A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
@@ -84,8 +82,6 @@ def find_counterexample(
     candidates: int = 6,
     where: Open = LocalContext,
     work: int = _MAX_GATES,
-    *,
-    is_quick: bool = False,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
@@ -94,7 +90,6 @@ def find_counterexample(
     where       opens contexts of Z3.
     work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
                 ones.
-    is_quick    whether to give up after the first large circuit.  It changes no counterexample that is found.
     """
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
@@ -102,7 +97,7 @@ def find_counterexample(
         with at_most(_MAX_STEPS, "look for a counterexample"):
             if _depends_on_all_next_states(obligation):
                 return None
-            found = _search(obligation, scopes, budget, candidates, where, work=work, is_quick=is_quick)
+            found = _search(obligation, scopes, budget, candidates, where, work=work)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
@@ -143,14 +138,13 @@ def _search(
     candidates: int,
     where: Open,
     work: int,
-    is_quick: bool = False,
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
         return None
     return _FiniteSearch(
         obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
-    ).run(scopes, candidates, is_quick)
+    ).run(scopes, candidates)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -176,7 +170,7 @@ class _FiniteSearch:
     sizes: list[int] = field(default_factory=list)
     costly: set[Term] = field(default_factory=set)
 
-    def run(self, scopes: Sequence[SearchBounds], candidates: int, is_quick: bool) -> Counterexample | None:
+    def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
         ``candidates`` scopes from models."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
@@ -197,10 +191,8 @@ class _FiniteSearch:
                 self.sizes.append(self.work)
                 too_large += [] if scope.free else [scope]
                 found = None
-            if found is not None or (is_quick and max(self.sizes, default=0) > _SMALL_CIRCUIT):
+            if found is not None:
                 return found
-        if is_quick:
-            return None
         opened = skolemise_goal(goal, definitions)
         base = free[-1] if free else scopes[0]
         for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):

@@ -69,12 +69,6 @@ class CheckPrinter(ConsoleObserver, CheckObserver):
         self._display = super().watch(batch)
         return self._display
 
-    def on_hint(self, line: str) -> None:
-        if isinstance(self._display, LiveProgress):
-            self._display.print_above(line)
-        else:
-            self._console.progress(line)
-
     def on_status(self, line: str) -> None:
         self._console.activity(line)
 

@@ -33,14 +33,12 @@ class Goal:
     token  cancels the work on it; the verdict is then ``Unknown``.
     began  called when a worker gets the obligation, in the thread that reads the results.
     prior  the attempts made already.
-    quick  whether the verdict may be POSTPONED.
     """
 
     obligation: Obligation
     token: Cancellation | None = None
     began: Callable[[], None] | None = None
     prior: tuple[Attempt, ...] = ()
-    quick: bool = False
 
 
 def run_one(
@@ -96,7 +94,7 @@ class ObligationJob:
         self._worker = worker
         try:
             message = self._sender.pack(self._obligation, worker)
-            return pickle_message(Task(message, tuple(self._prior), self._plan, self._goal.quick))
+            return pickle_message(Task(message, tuple(self._prior), self._plan))
         except Exception:
             self._sender.forget(worker)
             raise

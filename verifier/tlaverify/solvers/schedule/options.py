@@ -34,7 +34,6 @@ class Options:
                 obligations.
     refuter     ``module:function``, called in the workers as ``refute(obligation)`` if no pass proves it; it
                 returns a checked counterexample or None.  Empty: do not search for one.
-                Among the quick passes, it gets the argument ``is_quick``.
     parts       find out for which actions and conjuncts an unproved obligation holds.
     recheck     the share (0 to 1) of cached outcomes for which the solver is asked again.
     hints       use what is known of earlier proofs (``schedule.hints``): faster, and no verdict changes.

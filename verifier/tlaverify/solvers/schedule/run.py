@@ -5,7 +5,6 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from dataclasses import replace
 from functools import partial
 from typing import Any, Final, cast
 
@@ -18,7 +17,6 @@ from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.job import Goal, ObligationJob
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, RunResult, result_for
-from tlaverify.solvers.schedule.task import POSTPONED
 from tlaverify.solvers.schedule.tools import Plan, plan_of
 from tlaverify.solvers.schedule.wire import Sender
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
@@ -40,7 +38,6 @@ def run(
     cache: Cache | None = None,
     expected: Mapping[str, float] | None = None,
     pool: WorkerPool | None = None,
-    on_postponed: Callable[[Sequence[Obligation]], None] | None = None,
 ) -> RunResult:
     """Try to prove each obligation; return the results in the order given.
 
@@ -50,8 +47,6 @@ def run(
     expected holds the seconds that each obligation took last time, by id.  The longest ones start first;
     verdicts do not depend on it.
     pool provides the worker processes.  They keep running after a run that ends normally.
-    on_postponed makes all quick passes come before any long one.  It is called in between, with the open
-    obligations, and may use the pool.  These then start again, so no verdict changes (ADR 110).
     Encoding and solving happen in the workers.
     KeyboardInterrupt does not escape: the result has ``interrupted`` set and contains what was finished.
     Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
@@ -76,10 +71,9 @@ def run(
             own = None if plan == lent.plan else plan
             seconds = expected or {}
             order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
-            goals = {n: Goal(obligations[n], lent.token) for n in order}
-            between = None if chosen.fail_fast else on_postponed
-            for index, result in _results_in_rounds(goals, lent, own, between):
-                settle(index, result)
+            goals = (Goal(obligations[n], lent.token) for n in order)
+            for number, result in _results(goals, workers, own):
+                settle(order[number], result)
                 if chosen.fail_fast and not result.proved:
                     stopped = True
                     break
@@ -153,25 +147,6 @@ def nominal_microseconds(result: Result) -> int:
     answers = sum(attempt.outcome is not None for attempt in result.attempts)
     work = min(result.work, _MAX_WORK + _MAX_WORK_PER_ANSWER * answers)
     return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
-
-
-def _results_in_rounds(
-    goals: Mapping[int, Goal],
-    pool: WorkerPool,
-    plan: Plan | None,
-    on_postponed: Callable[[Sequence[Obligation]], None] | None,
-) -> Iterator[tuple[int, Result]]:
-    """Yield each goal's key and result.  ``run`` explains ``on_postponed``."""
-    keys, postponed = list(goals), {}
-    first = (replace(goal, quick=on_postponed is not None) for goal in goals.values())
-    for number, result in _results(first, pool.workers(), plan):
-        if result.verdict == POSTPONED:
-            postponed[keys[number]] = goals[keys[number]]
-        else:
-            yield keys[number], result
-    if postponed and on_postponed is not None:
-        on_postponed([goals[key].obligation for key in sorted(postponed)])
-        yield from _results_in_rounds(postponed, pool, plan, None)
 
 
 def _results(goals: Iterable[Goal], workers: Workers, plan: Plan | None) -> Iterator[tuple[int, Result]]:

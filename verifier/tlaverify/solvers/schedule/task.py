@@ -62,15 +62,9 @@ _CHARS_PER_SECOND: Final = 2_000_000
 _OUT_OF_MEMORY_SECONDS: Final = 4.0
 """An encoding that fills the memory counts like one whose text becomes too long."""
 
-_QUICK_SECONDS: Final = 0.1
-"""Once a query has used up its budget, the next ones probably will.  A pass with more is then a long one."""
-
 _SERIES_SECONDS: Final = 0.04
 """Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
 _SERIES_NUMBERS: Final = count(1)
-
-POSTPONED: Final = Unknown("postponed")
-"""The answer to a quick task that needs a long pass.  The caller must ask again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,13 +72,11 @@ class Task:
     """An obligation for a worker, with the attempts of earlier workers that died.
 
     plan    the settings for this obligation; None: the worker's own.
-    quick   whether to stop before the first long pass.
     """
 
     message: PackedObligation
     prior: tuple[Attempt, ...] = ()
     plan: Plan | None = None
-    quick: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,7 +135,7 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
             return message.answer(progress)
         task = cast(Task, message)
         chosen = tools if task.plan is None else tools.under(task.plan)
-        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run(task.quick)
+        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()
 
     return handle
 
@@ -207,7 +199,7 @@ class PortfolioRun:
         if self.tools.plan.in_series and self.tools.plan.timeout is None and not self.prior:
             self.series = next(_SERIES_NUMBERS)
 
-    def run(self, quick: bool = False) -> Report:
+    def run(self) -> Report:
         self.attempts.extend(a for a in self.prior if a.name != HINT)
         for attempt in self.attempts:
             self._count(attempt)
@@ -217,11 +209,6 @@ class PortfolioRun:
                     self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
         for step in self.tools.plan.portfolio.passes:
-            if quick and not self.prior and self._is_long(step):
-                # A search that succeeds mostly does so in its first scope.  One that fails takes long.
-                if step.kind != "finite" or not (verdict := self._search_counterexample(is_quick=True)):
-                    return Report(POSTPONED, (), self.encode_seconds)
-                break
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
                 self._learn_pass(step, verdict)
@@ -239,9 +226,6 @@ class PortfolioRun:
             work=work,
             hint=hint,
         )
-
-    def _is_long(self, step: Pass) -> bool:
-        return step.kind == "finite" or (step.budget > _QUICK_SECONDS and any(self.asked.values()))
 
     def _pass(self, step: Pass) -> Verdict | None:
         if step.after_budget and not any(self.asked.values()) and self._has_ordinary_pass():
@@ -295,12 +279,12 @@ class PortfolioRun:
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
-    def _search_counterexample(self, is_quick: bool = False) -> Refuted | None:
+    def _search_counterexample(self) -> Refuted | None:
         """Search for a counterexample, at most once; not if a bug in this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
         self.sought = True
-        counterexample = self._counterexample(is_quick)
+        counterexample = self._counterexample()
         return None if counterexample is None else Refuted(counterexample)
 
     def _temporal(self, step: Pass) -> Verdict | None:
@@ -555,15 +539,14 @@ class PortfolioRun:
         budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
         return Unknown(summary(self.attempts), budget, seconds, outcomes)
 
-    def _counterexample(self, is_quick: bool) -> object | None:
+    def _counterexample(self) -> object | None:
         """A checked counterexample, if one is wanted and found."""
         name = self.tools.plan.refuter
         if not name or any(a.name == _REFUTER for a in self.prior):
             return None
         self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
         try:
-            refute = self.tools.function(name)
-            return refute(self.obligation, is_quick=True) if is_quick else refute(self.obligation)
+            return self.tools.function(name)(self.obligation)
         except Exception:
             return None  # a defect here must not hide the failure itself
 
