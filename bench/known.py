@@ -81,7 +81,7 @@ def copy_without_theorems(module: Path, target: Path) -> None:
 
 
 def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[str]) -> Outcome:
-    """Run one input.  After ``limit`` CPU seconds, Ctrl-C makes it print the cells that it has."""
+    """Run one input.  After ``limit`` CPU seconds, SIGTERM makes it print the cells that it has."""
     is_own = row["repository"] == "."
     module = (ROOT if is_own else folder / row["repository"].replace("/", "+")) / row["module"]
     options = [
@@ -99,7 +99,7 @@ def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[st
             if cpu > limit + 10:
                 process.kill()
             elif cpu > limit and was_in_time:
-                process.send_signal(signal.SIGINT)
+                process.send_signal(signal.SIGTERM)
             time.sleep(_LOOK)
         _, status, usage = ended
         process.returncode = os.waitstatus_to_exitcode(status)

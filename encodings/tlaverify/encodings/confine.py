@@ -38,10 +38,15 @@ class FormOptions:
     typed      whether symbols get forms at all; the untyped encoding gives none.
     relations  how to encode a set that is given by an equation: True ("def") makes a new relation that the
                equation defines; False ("inl") uses the right-hand side in place of the set.
+    marks      whether each binder gets a mark as a further trigger (see ``twins``).  The assumptions about
+               constants whose instances create witnesses are then left out.
+    twins      whether these marks are the only triggers of the goal, and of its twin among the hypotheses.
     """
 
     typed: bool = True
     relations: bool = True
+    marks: bool = False
+    twins: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -48,6 +48,7 @@ _DEF: Final = FormOptions(typed=True, relations=True)
 _INLINE: Final = FormOptions(typed=True, relations=False)
 _UNTYPED: Final = FormOptions(typed=False)
 _BY_CONJUNCT: Final = Splitting(by_conjunct=True)
+_CLOSED: Final = Splitting(sliced=True, closed=True)
 
 _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-def": _Strategy(_DEF, Splitting(sliced=True)),
@@ -65,6 +66,9 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "numeric": _Strategy(_DEF, numeric=True),
     "typed-reduced": _Strategy(_DEF, reduced=True),
     "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
+    "typed-twins": _Strategy(FormOptions(marks=True, twins=True), _CLOSED),
+    "typed-marks": _Strategy(FormOptions(marks=True), _CLOSED),
+    "untyped-marks": _Strategy(FormOptions(typed=False, marks=True), _CLOSED),
 }
 
 STRATEGIES: Final[tuple[str, ...]] = tuple(_STRATEGIES)
@@ -183,7 +187,8 @@ def _sequents(work: _Work, strategy: str) -> list[OpenSequent]:
     """The sequents to prove under a strategy.  Raises Unsupported or OutOfWork."""
     if strategy not in work.sequents:
         s = _STRATEGIES[strategy]
-        goals = _split_once(work, s.splitting, unfolds=s.options == _DEF and not s.splitting.by_conjunct)
+        unfolds = s.options.typed and s.options.relations and not s.splitting.by_conjunct
+        goals = _split_once(work, s.splitting, unfolds=unfolds)
         work.sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
         check_first_order(t for g in work.sequents[strategy] for t in (*g.hypotheses, g.goal))
     return work.sequents[strategy]
@@ -259,7 +264,7 @@ def _scripts(
     for made in _shared_prefix(options).scripts(goal, definitions, stating, numeric):
         if isinstance(made, OpenSequent):
             # The forms alone made it valid: let the solver prove it without forms.
-            yield from _scripts(made, definitions, _UNTYPED, stating)
+            yield from _scripts(made, definitions, replace(_UNTYPED, marks=options.marks), stating)
         else:
             yield made
 

@@ -62,10 +62,16 @@ class Encoder(Vocabulary):
     described       the symbols whose axioms have already been stated.
     arguments       the closed arguments of operators: (operator, position, argument, whether the argument was
                     encoded as a set or function).
+    has_marks       whether the bound variables of quantifiers get the marks of ``twins``.
+    enclosing       the variables of the quantifiers around the formula that is being encoded.
     """
 
-    def __init__(self, rules: Mapping[str, Rule], binders: Mapping[str, BindRule]) -> None:
+    def __init__(
+        self, rules: Mapping[str, Rule], binders: Mapping[str, BindRule], has_marks: bool = False
+    ) -> None:
         super().__init__()
+        self.has_marks: Final = has_marks
+        self.enclosing: tuple[Expr, ...] = ()
         self.rules: Final = rules
         self.binders: Final = binders
         self.symbols: Final[dict[tuple[Symbol, bool], Value]] = {}
@@ -344,8 +350,12 @@ class Encoder(Vocabulary):
                     guard = smt.not_(self.call("isint!", (bound[0],), BOOL))
                 if guard == FALSE:
                     return (TRUE if universal else FALSE), ()
-                with self.assuming(guard):
-                    inner = body(v)
+                outer, self.enclosing = self.enclosing, (*self.enclosing, *bound)
+                try:
+                    with self.assuming(guard):
+                        inner = body(v)
+                finally:
+                    self.enclosing = outer
                 return smt.implies(guard, inner) if universal else smt.conj((guard, inner)), bound
 
         quantifier = smt.forall if universal else smt.exists

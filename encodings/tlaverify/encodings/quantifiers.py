@@ -6,10 +6,13 @@ to mark, and a mark is true in the intended model.  So the formula keeps its mea
 
 from __future__ import annotations
 
+from itertools import filterfalse
+
 from tlaverify.encodings import smt
 from tlaverify.encodings.loops import loop_triggers
 from tlaverify.encodings.smt import BOOL, Expr
 from tlaverify.encodings.triggers import choose_triggers, nested_triggers
+from tlaverify.encodings.twins import find_mark, is_mark
 
 
 def add_triggers(e: Expr, polarity: int = 1) -> Expr:
@@ -17,7 +20,9 @@ def add_triggers(e: Expr, polarity: int = 1) -> Expr:
 
     polarity  +1 if the formula is asserted, -1 if its negation is, 0 if it occurs with both polarities.
     """
-    if not e.quantified:
+    if is_mark(e):  # it must never weaken a formula, or be something to prove
+        return e if polarity == 1 else smt.TRUE
+    if not e.quantified and not _has_marks(e):
         return e
     if e.bound:
         return _quantifier(e, polarity)
@@ -40,17 +45,26 @@ def add_triggers(e: Expr, polarity: int = 1) -> Expr:
     return e.with_args(tuple(add_triggers(a, 0) for a in e.args))
 
 
+def _has_marks(e: Expr) -> bool:
+    return is_mark(e) or (e.op in (smt.NOT, smt.AND, smt.OR) and any(map(_has_marks, e.args)))
+
+
 def _quantifier(e: Expr, polarity: int) -> Expr:
     if polarity == 1 and e.op is smt.FORALL:
         bound, guards, core = _flattened(e)
-        if not (patterns := loop_triggers(bound, [*guards], [*core])):
+        if not (patterns := loop_triggers(bound, [*filterfalse(is_mark, guards)], [*core])):
             bound, guards, core = _flattened(e, take_last=True)
-            patterns = nested_triggers(e, bound, [*guards], [*core])
+            patterns = nested_triggers(e, bound, [*filterfalse(is_mark, guards)], [*core])
         if patterns:
+            twins = tuple(guard for guard in guards if is_mark(guard) and guard.applied)
+            if frozenset().union(*(twin.free for twin in twins)).issuperset(bound):
+                patterns = (*patterns, twins)
             merged = Expr(smt.OR, (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core), BOOL)
             return smt.quantified(smt.FORALL, add_triggers(merged, polarity), bound, patterns)
     body = add_triggers(e.args[0], polarity)
     patterns, marked = choose_triggers(e.with_args((body,)), polarity)
+    if patterns and (twin := find_mark(e)) and (twin,) not in patterns:
+        patterns = (*patterns, (twin,))
     if marked:
         join = smt.OR if e.op is smt.FORALL else smt.AND
         marks = (smt.not_(smt.mark(v)) if join is smt.OR else smt.mark(v) for v in marked)

@@ -78,6 +78,7 @@ class Splitting:
     horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
     wide         with ``horizon``: leave some of their variables bound (see ``within_horizon``).
     sliced       leave out the variables that nothing reads.
+    closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     """
 
     by_conjunct: bool = False
@@ -87,6 +88,7 @@ class Splitting:
     horizon: bool = False
     wide: bool = False
     sliced: bool = False
+    closed: bool = False
 
 
 def split(
@@ -100,7 +102,7 @@ def split(
         axioms = frozenset(r.always for r in recursive if r.axioms)
         hypotheses = tuple(h for h in hypotheses if h not in axioms)
     state = Branch(hypotheses, (goal,))
-    final = _introduce(state, goal)
+    final = _assume_premise(state, goal) if how.closed else _introduce(state, goal)
     _discharge(state)
     if how.instances:
         _open_memberships(state)
@@ -237,6 +239,14 @@ def _discharge(state: Branch, *, by_words: bool = False) -> None:
                 state.drop(h)
                 state.assume_part(short)
                 changed = True
+
+
+def _assume_premise(state: Branch, goal: Term) -> Term:
+    """Move the premise of an implication to the hypotheses; return the rest of the goal."""
+    if not is_builtin(goal, "=>"):
+        return goal
+    state.assume_part(goal.args[0])
+    return goal.args[1]
 
 
 def _introduce(state: Branch, goal: Term) -> Term:

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Final, TypeAlias
 
 from tlaverify.encodings import smt
@@ -26,7 +26,10 @@ from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.statement import SmtAssertion, assertion_of
 from tlaverify.encodings.stating import EVERYTHING, Stating
+from tlaverify.encodings.twins import creates_witnesses, hash_shape, with_twin_triggers, without_witnesses
+from tlaverify.kernel.branch import SKOLEM
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rules import RuleError, separate
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
@@ -56,7 +59,7 @@ class SharedPrefix:
 
     def __init__(self, options: FormOptions) -> None:
         self._options: Final = options
-        self._encoder: Final = Encoder(RULES, BINDERS)
+        self._encoder: Final = Encoder(RULES, BINDERS, options.marks)
         self._encoded: Final[list[_Encoded]] = []
         self._alternatives: Final[dict[Symbol, int]] = {}
 
@@ -131,12 +134,26 @@ class SharedPrefix:
             names = stating.names(hypotheses[:count])
             if any("|" in name or "\\" in name for name in names):
                 raise RuleError("the name of an assertion is no SMT-LIB symbol")
+            if self._options.marks:
+                statements = [*map(partial(self._guide, goal.goal), hypotheses, statements)]
+            if self._options.twins:
+                ends = [*map(with_twin_triggers, ends)]
             whole = [*statements, *map(assertion_of, ends)]
             if numeric:
                 return numeric_script(whole, names), alternatives
             return script(self._encoder, whole, names), alternatives
         finally:
             self._turn_back(here)
+
+    def _guide(self, goal: Term, hypothesis: Term, statement: SmtAssertion) -> SmtAssertion:
+        """Keep a hypothesis that creates witnesses from doing so without end."""
+        if not creates_witnesses(statement.assertion):
+            return statement
+        if _is_about_constants(hypothesis):
+            return assertion_of(without_witnesses(statement.assertion))
+        if self._options.twins and hash_shape(hypothesis) in map(hash_shape, conjuncts(goal)):
+            return assertion_of(with_twin_triggers(statement.assertion))
+        return statement
 
     def _last_assertion(self) -> tuple[Expr, ...]:
         return (self._encoded[-1].statement.assertion,) if self._encoded else ()
@@ -203,6 +220,12 @@ class SharedPrefix:
         if n < len(self._encoded):
             self._turn_back(self._encoded[n].before)
             del self._encoded[n:]
+
+
+@lru_cache(1024)
+def _is_about_constants(hypothesis: Term) -> bool:
+    """Whether it is like an ASSUME: it mentions neither a variable nor the parameter of an action."""
+    return not any(s.kind is Kind.VARIABLE or s.scope == SKOLEM for s in symbols_in(hypothesis))
 
 
 def _marked(enc: Encoder, hypothesis: Term, e: Expr) -> Expr:

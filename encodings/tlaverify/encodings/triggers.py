@@ -17,6 +17,7 @@ from typing import Final
 from tlaverify.encodings import smt
 from tlaverify.encodings.loops import named, parts_of
 from tlaverify.encodings.smt import ANY_MARK, BOOL, INT, INT_MARK, Expr, U
+from tlaverify.encodings.twins import is_mark
 
 _MAX_TRIGGERS: Final = 6
 _CASTS: Final = ("i2u!", "isint!", "u2i!", INT_MARK, ANY_MARK)
@@ -89,10 +90,10 @@ def _guards(kind: smt.Op, body: Expr) -> list[Expr]:
     """The relational atoms that guard the body: negated disjuncts of ``\\A``, or conjuncts of ``\\E``."""
     if kind is smt.EXISTS:
         parts = body.args if body.op is smt.AND else (body,)
-        return [p for p in parts if p.op is smt.APPLY and p.args]
+        return [p for p in parts if p.op is smt.APPLY and p.args and not is_mark(p)]
     parts = body.args if body.op is smt.OR else (body,)
     inner = [p.args[0] for p in parts if p.op is smt.NOT]
-    return [p for p in inner if p.op is smt.APPLY and p.args]
+    return [p for p in inner if p.op is smt.APPLY and p.args and not is_mark(p)]
 
 
 def _body_triggers(
@@ -151,7 +152,7 @@ def _collect(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None], seen: se
         _collect(e.args[0], wanted, inner, set())
         found.update((t, None) for t in inner if t.free.isdisjoint(e.bound))
         return
-    if e.op is smt.APPLY and e.args and e.applied and e.name not in _CASTS:
+    if e.op is smt.APPLY and e.args and e.applied and e.name not in _CASTS and not is_mark(e):
         found[e] = None
     for a in e.args:
         _collect(a, wanted, found, seen)

@@ -9,6 +9,7 @@ from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule, Unencodabl
 from tlaverify.encodings.named import EQUAL_VALUES, NAMED_EQUAL
 from tlaverify.encodings.rules.by_form import equal
 from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
+from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
 from tlaverify.encodings.values import BoolVal, SetVal, StrVal, UVal, Value
 from tlaverify.kernel.term import Apply, Bind, Kind, Term
@@ -153,7 +154,22 @@ def _quantifier(universal: bool) -> BindRule:
         def body(values: tuple[Value, ...]) -> Expr:
             return enc.formula(t.body, {**env, **dict(zip(symbols, values, strict=True))})
 
-        return BoolVal(enc.quantify(universal, binds, body))
+        def bind_with_marks(values: tuple[Value, ...]) -> Expr:
+            """Like ``enc.quantify``.  A listed element binds no variable, and gets no mark."""
+            if len(values) == len(binds):
+                return body(values)
+            depth = len(enc.enclosing)
+
+            def mark(value: Value) -> Expr:
+                variables, inner = enc.enclosing[depth:], bind_with_marks((*values, value))
+                if not variables or inner.op is smt.LITERAL:
+                    return inner
+                marked = enc.call(name_mark(t, len(values), variables), variables, smt.BOOL)
+                return smt.implies(marked, inner) if universal else smt.conj((marked, inner))
+
+            return enc.each(universal, *binds[len(values)], mark)
+
+        return BoolVal(bind_with_marks(()) if enc.has_marks else enc.quantify(universal, binds, body))
 
     return rule
 

@@ -14,6 +14,7 @@ A portfolio is a TOML file:
     budget = 2.0                  # nominal seconds for each query
     seed = 1                      # added to the run's seed
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
+    extra = true                  # its work does not count towards the total
 """
 
 from __future__ import annotations
@@ -30,7 +31,9 @@ from tlaverify.solvers.schedule.options import Options
 
 PassKind = Literal["smt", "ptl", "finite"]
 
-_PASS_KEYS = frozenset({"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget"})
+_PASS_KEYS = frozenset(
+    {"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget", "extra"}
+)
 
 
 class PortfolioError(ValueError):
@@ -49,6 +52,7 @@ class Pass:
     budget: float = 1.0
     seed: int = 0
     after_budget: bool = False
+    extra: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +130,7 @@ def _build_pass(entry: Mapping[str, Any]) -> Pass:
         budget=budget,
         seed=int(entry.get("seed", 0)),
         after_budget=bool(entry.get("after_budget", False)),
+        extra=bool(entry.get("extra", False)),
     )
 
 

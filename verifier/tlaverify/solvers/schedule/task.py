@@ -169,6 +169,7 @@ class PortfolioRun:
     spent    nominal seconds of solver work.
     written  nominal seconds for the queries' texts.  They are at most half of an obligation's total, and are
              subtracted from the solvers' share.
+    extra    nominal seconds of the passes that do not count towards the total.
     counted  in a trial, the encodings and parts of the queries that ``written`` includes.
     wasted   by family of encodings, nominal seconds for those that were given up as too large.
     sought   the search for a counterexample has run.
@@ -186,6 +187,7 @@ class PortfolioRun:
     asked: dict[_Asked, int] = field(default_factory=dict)
     spent: float = 0.0
     written: float = 0.0
+    extra: float = 0.0
     counted: set[tuple[str, int]] = field(default_factory=set)
     wasted: defaultdict[str, float] = field(default_factory=lambda: defaultdict(float))
     sought: bool = False
@@ -216,7 +218,7 @@ class PortfolioRun:
         if verdict is None:
             verdict = self._make_open_verdict()
         parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
-        work = self.spent + self.written + sum(self.wasted.values())
+        work = self.spent + self.written + self.extra + sum(self.wasted.values())
         hint = self.hinting.line(verdict)
         return Report(
             verdict,
@@ -235,7 +237,12 @@ class PortfolioRun:
                 return self._temporal(step)
             case "finite":
                 return self._search_counterexample()
-        return self._smt(step)
+        spent, written = self.spent, self.written
+        verdict = self._smt(step)
+        if step.extra:
+            self.extra += self.spent - spent + self.written - written
+            self.spent, self.written = spent, written
+        return verdict
 
     def _has_ordinary_pass(self) -> bool:
         return any(p.kind == "smt" and not p.after_budget for p in self.tools.plan.portfolio.passes)
