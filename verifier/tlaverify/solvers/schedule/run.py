@@ -18,9 +18,7 @@ from tlaverify.solvers.schedule.job import Goal, ObligationJob
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, RunResult, result_for
 from tlaverify.solvers.schedule.tools import Plan, plan_of
-from tlaverify.solvers.schedule.wire import Sender
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-from tlaverify.solvers.schedule.workers import Workers
 
 _MICROSECONDS_PER_ATTEMPT = 10_000
 """``Result.work`` leaves out the fixed cost of an attempt: messages, and a new solver context."""
@@ -72,7 +70,7 @@ def run(
             seconds = expected or {}
             order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
             goals = (Goal(obligations[n], lent.token) for n in order)
-            for number, result in _results(goals, workers, own):
+            for number, result in _results(goals, lent, own):
                 settle(order[number], result)
                 if chosen.fail_fast and not result.proved:
                     stopped = True
@@ -132,7 +130,7 @@ def results(
     finished, work = False, 0
     try:
         own = None if plan == pool.plan else plan
-        for number, result in _results(goals, pool.workers(), own):
+        for number, result in _results(goals, pool, own):
             work += nominal_microseconds(result)
             yield number, result
         finished = True
@@ -149,9 +147,9 @@ def nominal_microseconds(result: Result) -> int:
     return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
-def _results(goals: Iterable[Goal], workers: Workers, plan: Plan | None) -> Iterator[tuple[int, Result]]:
+def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan | None) -> Iterator[tuple[int, Result]]:
     """Yield each goal's index and result as soon as it is known."""
-    sender = Sender()
+    workers, sender = pool.workers(), pool.sender
     ready: list[tuple[int, Result]] = []
 
     def jobs() -> Iterator[WorkerJob]:

@@ -17,6 +17,7 @@ if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all r
     from tlaverify.solvers.schedule.cancel import Cancellation
     from tlaverify.solvers.schedule.options import Options
     from tlaverify.solvers.schedule.tools import Plan
+    from tlaverify.solvers.schedule.wire import Sender
 
 _SHARED: Final = (
     "tlaverify.solvers.schedule.task",
@@ -40,6 +41,7 @@ class WorkerPool:
         self._options: Final = options
         self._cache: Final = cache
         self._workers: Workers | None = None
+        self._sender: Sender | None = None
         self._remote: Remote | None = None
         self.token: Cancellation | None = None
         """If set, cancelling this token ends all work of the pool."""
@@ -50,6 +52,14 @@ class WorkerPool:
         from tlaverify.solvers.schedule.tools import plan_of
 
         return plan_of(self._options, self._cache)
+
+    @property
+    def sender(self) -> Sender:
+        """What the workers have received.  All runs share it, because a search makes thousands."""
+        from tlaverify.solvers.schedule.wire import Sender
+
+        self._sender = self._sender or Sender()
+        return self._sender
 
     def __enter__(self) -> WorkerPool:
         return self
@@ -105,6 +115,7 @@ class WorkerPool:
         if self._workers is not None:
             self._workers.close()
             self._workers = None
+        self._sender = None  # new workers will have the same numbers
 
     def _created_workers(self) -> Workers:
         if not self._options.cluster:
