@@ -373,15 +373,13 @@ def _lacks_initial_state(system: TransitionSystem) -> bool:
             return next(instance.initial(), None) is None and not instance.reach.cut
         return False
 
-    parts = reached_subterms([system.init], system.own) if system.constants else ()
-    if any(map(_may_need_large_constants, parts)):
+    parts = [*reached_subterms([system.init], system.own)] if system.constants else []
+    if any(isinstance(part, Num) and part.value > max(SIZES) for part in parts):  # it may need so many
         return False
     instances = [*filter(_satisfies_assumptions, _list_instances(system, ()))]
+    # A threshold such as ``Cardinality(S) > 3 * F`` may need more than any small instance has.
+    numbers = {ref(c) for i in instances for c, value in i.constants.items() if isinstance(value, int)}
+    counts = any(isinstance(part, Apply) and part.op.name in ("Cardinality", "*", "^") for part in parts)
+    if counts and not numbers.isdisjoint(parts):
+        return False
     return bool(instances) and all(map(is_empty, instances))
-
-
-def _may_need_large_constants(term: Term) -> bool:
-    """Whether an initial predicate with this part may have states only beyond the small instances."""
-    if isinstance(term, Num):
-        return term.value > max(SIZES)
-    return isinstance(term, Apply) and term.op.name in ("Cardinality", "*", "^")

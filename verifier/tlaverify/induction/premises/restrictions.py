@@ -78,14 +78,16 @@ class AssumptionFilter:
     def _list_intended(self) -> Iterator[Term]:
         """The ASSUMEs of instantiated modules that need no proof.
 
-        Those of the module that defines the steps belong to the specification.  Any other is only a guess.
+        Those of a module that defines whole actions belong to the specification.  Any other must not narrow
+        the module's own ASSUMEs, and is only a guess unless the steps use that module.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
-        actions = (s for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
-        used = map(system.own.get, actions)
-        files = {definition.place.path for definition in used if definition and definition.place}
+        used = (system.own.get(s) for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
+        helping = {definition.place.path for definition in used if definition and definition.place}
+        defining = {action.place.path for action in system.actions}
         for formula, fact in list_instantiated_assumptions(system.module).items():
-            if fact.place.path in files or (self._may_guess and not own.speak_about(formula)):
+            may_stand = self._may_guess or fact.place.path in helping
+            if fact.place.path in defining or (may_stand and not own.speak_about(formula)):
                 yield formula
 
     def select(self, formulas: Sequence[Term]) -> tuple[Term, ...]:

@@ -97,8 +97,10 @@ def _list_added_parts(system: TransitionSystem, own: Term, extends: bool) -> tup
     harmless, others = [], []
     for part in all_conjuncts(system.init, system.own):
         head = unfold_head(part, system.own)
-        is_ready = is_builtin(head, "=") and known.issuperset(variables_in(head.args[1], definitions))
-        if defined := {v for v in free if is_ready and ref(v) == head.args[0]}:
+        defined = set()
+        if is_builtin(head, "=") and known.issuperset(variables_in(head.args[1], definitions)):
+            defined = {variable for variable in free if ref(variable) == head.args[0]}
+        if defined:
             harmless.append(part)
             free -= defined
             known |= defined
@@ -116,13 +118,16 @@ def _list_added_parts(system: TransitionSystem, own: Term, extends: bool) -> tup
 
 
 def _list_added_variables(system: TransitionSystem, own: Term) -> set[Symbol]:
-    """Those that the module's own Init cannot have forgotten: they come after it, or its Next lacks them."""
+    """Those that the module's own Init cannot have forgotten: a later module has them, or Next lacks them."""
     definitions, scope = system.definitions, system.module.scope
     entry, spec = scope.lookup("Next"), own_spec(system.module)
     steps = entry.definition.body if isinstance(entry, Defined) else (spec or system).next
-    earlier = set(takewhile(lambda name: name != "Init", scope.names))
-    forgotten = {variable for variable in variables_in(steps, definitions) if variable.name in earlier}
-    return set(system.variables) - forgotten - set(variables_in(own, definitions))
+    known = set(variables_in(own, definitions))
+    earlier, homes = set(takewhile(lambda name: name != "Init", scope.names)), {v.scope for v in known}
+    forgotten = {v for v in variables_in(steps, definitions) if v.name in earlier or v.scope in homes}
+    if spec and _list_conjuncts(spec.init, system) <= _list_conjuncts(own, system):
+        forgotten.update(variables_in(spec.next, definitions))
+    return set(system.variables) - forgotten - known
 
 
 def _has_other_actions(subject: Subject) -> bool:
@@ -151,13 +156,20 @@ def _restates_one(system: TransitionSystem, invariants: Sequence[Term]) -> bool:
 
 
 def _find_own_init(system: TransitionSystem) -> Term | None:
-    """``Init``, with the conjuncts that the module's own ``Spec`` adds to it."""
+    """``Init``, with what the module's own ``Spec`` adds to it about other variables."""
     entry, spec = system.module.scope.lookup("Init"), own_spec(system.module)
-    if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.STATE:
-        init = ref(entry.definition.symbol)
-        if spec is None or not _list_conjuncts(init, system) < _list_conjuncts(spec.init, system):
-            return init
-    return None if spec is None else spec.init
+    if not isinstance(entry, Defined) or entry.definition.params or entry.info.level is not Level.STATE:
+        return None if spec is None else spec.init
+    init = ref(entry.definition.symbol)
+    if spec is None or not _list_conjuncts(init, system) < _list_conjuncts(spec.init, system):
+        return init
+    if spec.init == system.init:  # the question is about this very specification
+        return spec.init
+    known = set(variables_in(init, system.definitions))
+    parts = all_conjuncts(spec.init, system.own)
+    return conjunction(
+        [init, *(p for p in parts if not known.issuperset(variables_in(p, system.definitions)))]
+    )
 
 
 def _list_conjuncts(formula: Term, system: TransitionSystem) -> set[Term]:
