@@ -1,33 +1,30 @@
 """``python -m bench ablate [--without PART] LOG ARGUMENT...``: what each part of the search contributes.
 
-It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage or a rung, and
+It runs ``verify infer ARGUMENT...``, and appends a line to LOG for each call of a stage, and
 for each source of atoms that a proof uses.  The fields are the part, the goal, the nominal seconds, and
 whether the part succeeded.  Run a model once, and then again without each part that succeeded.
 
-With ``--command inductive``, it records the rungs and sweeps that ``verify inductive`` needs.
+With ``--command inductive``, it records the tactics that ``verify inductive`` needs.
 
-A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``rung:`` and a name in ``LADDER``.
-``ablation.md`` has the results.
+A PART is a name in ``STAGES``, ``atoms:`` and a key of ``SOURCES``, or ``tactic:`` and a name
+in ``tactics.py``.  ``ablation.md`` has the results.
 """
 
 from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from unittest.mock import patch
 
 from tlaverify.frontends.cli import start
 from tlaverify.induction.engine.turns import get_seconds_spent
-from tlaverify.induction.graph import attempts
-from tlaverify.induction.graph.cells import CellKey, CellPlan
-from tlaverify.induction.graph.prover import _Rounds
+from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.problem.atoms import Atom
-from tlaverify.induction.table import ladder
-from tlaverify.induction.table.premises import PremiseSearch
+from tlaverify.induction.table.loop import CHEAP, COSTLY, FIRST, PATIENT, WITH_CORES, CellLoop, CellTactic
 from tlaverify.models.traces.trace import Violated
 from tlaverify.search.infer.grammar.grammar import Grammar
 from tlaverify.search.infer.grammar.sources import SOURCES
@@ -37,6 +34,9 @@ from tlaverify.search.invariance.stages.sources import STAGES, Stage
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import AssumptionsMissing
 
+GROUPS = FIRST, CHEAP, WITH_CORES, PATIENT, COSTLY
+TACTICS = [tactic for group in GROUPS for tactic in group]
+
 
 @dataclass
 class Recorder:
@@ -44,7 +44,6 @@ class Recorder:
 
     log: Path
     origins: dict[Atom, str] = field(default_factory=dict)
-    pending: dict[int, tuple[str, CellPlan]] = field(default_factory=dict)
 
     def write(self, part: str, goal: str, seconds: float, succeeded: bool) -> None:
         with self.log.open("a", encoding="utf-8") as file:
@@ -68,33 +67,18 @@ class Recorder:
                 self.write(f"atoms:{source}", run.problem.name, 0.0, True)
         return result
 
-    def watch_row(self, row: attempts.Rung | ladder.Sweep) -> attempts.Rung | ladder.Sweep:
-        if isinstance(row, ladder.Sweep):
-            return replace(row, run=partial(self.run_sweep, row))
-        return replace(row, vary=partial(self.run_rung, row))
-
-    def run_sweep(self, sweep: ladder.Sweep, cells: PremiseSearch) -> None:
-        began, before = get_seconds_spent(), cells.list_open()
-        sweep.run(cells)
-        if before:
-            self.write(f"rung:{sweep.name}", "", get_seconds_spent() - began, cells.list_open() != before)
-
-    def run_rung(self, rung: attempts.Rung, cell: attempts.OpenCell) -> Iterator[CellPlan]:
-        """The prover resumes a rung only after a failure."""
-        for plan in rung.vary(cell):
-            began = get_seconds_spent()
-            self.pending[id(plan)] = rung.name, plan
-            yield plan
-            self.pending.pop(id(plan), None)
-            self.write(f"rung:{rung.name}", cell.key.conjunct, get_seconds_spent() - began, False)
-
-    def watch_proofs(self, record: Callable[[_Rounds, CellKey, CellPlan], None]) -> Callable[..., None]:
-        def record_with_rung(rounds: _Rounds, key: CellKey, plan: CellPlan) -> None:
-            record(rounds, key, plan)
-            if entry := self.pending.pop(id(plan), None):
-                self.write(f"rung:{entry[0]}", key.conjunct, 0.0, True)
-
-        return record_with_rung
+    def run_tactic(
+        self,
+        attempt: Callable[[CellLoop, CellTactic, Sequence[CellKey]], None],
+        loop: CellLoop,
+        tactic: CellTactic,
+        keys: Sequence[CellKey],
+    ) -> None:
+        began = get_seconds_spent()
+        attempt(loop, tactic, keys)
+        if keys:
+            succeeded = not all(map(loop._table.is_open, keys))
+            self.write(f"tactic:{tactic.__name__}", keys[0].conjunct, get_seconds_spent() - began, succeeded)
 
     def watch_atoms(self, admit: Callable[[Grammar, str, int], int]) -> Callable[[Grammar, str, int], int]:
         def admit_and_record(grammar: Grammar, source: str, tier: int) -> int:
@@ -107,7 +91,7 @@ class Recorder:
 
 
 def main() -> None:
-    parts = [*(stage.name for stage in STAGES), *(f"rung:{rung.name}" for rung in ladder.LADDER)]
+    parts = [*(stage.name for stage in STAGES), *(f"tactic:{tactic.__name__}" for tactic in TACTICS)]
     parts += (f"atoms:{name}" for name in SOURCES)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--without", action="append", default=[], choices=parts, metavar="PART")
@@ -117,13 +101,18 @@ def main() -> None:
     flags = parser.parse_args()
     recorder = Recorder(flags.log)
     kept_stages = [stage for stage in STAGES if stage.name not in flags.without]
-    kept_rungs = [recorder.watch_row(r) for r in ladder.LADDER if f"rung:{r.name}" not in flags.without]
+    for group in GROUPS:
+        group[:] = [tactic for tactic in group if f"tactic:{tactic.__name__}" not in flags.without]
+    attempt = CellLoop._try_together
+
+    def try_together(loop: CellLoop, tactic: CellTactic, keys: Sequence[CellKey]) -> None:
+        recorder.run_tactic(attempt, loop, tactic, keys)
+
     with (
         patch.object(stages, "STAGES", kept_stages),
         patch.object(stages, "_run_stage", partial(recorder.run_stage, stages._run_stage)),
-        patch.object(ladder, "LADDER", kept_rungs),
+        patch.object(CellLoop, "_try_together", try_together),
         patch.object(Grammar, "_admit", recorder.watch_atoms(Grammar._admit)),
-        patch.object(_Rounds, "_record_proof", recorder.watch_proofs(_Rounds._record_proof)),
         patch.dict(SOURCES, {name: lambda _: () for name in SOURCES if f"atoms:{name}" in flags.without}),
         patch.object(sys, "argv", ["verify", flags.command, *flags.arguments]),
     ):

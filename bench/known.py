@@ -2,11 +2,12 @@
 
 ``known.tsv`` lists them.  FOLDER has a checkout ``OWNER+NAME`` of each repository, at the listed commit.
 The protocols of mypyvy must be translated into its subfolder ``tla``.  A NAME selects a row or a group.
-Each module is copied without its theorems, so ``verify inductive`` gets only the invariant.
+Outside the group ``by-hand``, a module loses its theorems, so ``verify inductive`` gets only the invariant.
 
 The table shows the exit code, the settled cells, the CPU seconds and the memory of the largest process.
 With ``--against VERIFY``, another installation runs at the same time, and the exit code is 1 if only that one
-settles an input.
+settles an input.  ``--ablate`` instead names an input that is lost without each tactic, and fails if a tactic
+has none.  ``bench inductive`` measures the one tactic that needs a cache.
 """
 
 from __future__ import annotations
@@ -37,7 +38,10 @@ from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import read_source
 
 ROOT: Final = Path(__file__).parents[1]
-VERIFY: Final = (str(Path(sys.executable).with_name("verify")),)
+VERIFY: Final = str(Path(sys.executable).with_name("verify"))
+ABLATE: Final = sys.executable, str(Path(__file__).with_name("ablate.py")), "--command", "inductive"
+_SLOWER: Final = 2.0
+"""An input that takes so many times as long counts as lost."""
 _LOOK: Final = 0.05
 
 
@@ -65,10 +69,12 @@ def list_rows(names: Sequence[str]) -> list[dict[str, str]]:
     return [row for row in rows if not names or row["name"] in names or row["group"] in names]
 
 
-def copy_without_theorems(module: Path, target: Path) -> None:
+def copy_module(module: Path, target: Path, keeps_theorems: bool) -> None:
     """Copy the module and its neighbours.  A module that cannot be parsed stays as it is."""
     for file in (*module.parent.glob("*.tla"), *module.parent.glob("*.cfg")):
         (target / file.name).write_bytes(file.read_bytes())
+    if keeps_theorems:
+        return
     with suppress(DiagnosticError):
         source = read_source(module)
         lines = source.text.split("\n")
@@ -87,9 +93,9 @@ def measure(row: dict[str, str], folder: Path, limit: float, verify: Sequence[st
     options = [
         str(ROOT / word) if word.startswith("specs/") else word for word in shlex.split(row["options"])
     ]
-    command = [*verify, "inductive", module.name, *options, "--json", "--jobs", "1", "--no-cache"]
+    command = [*verify, module.name, *options, "--json", "--jobs", "1", "--no-cache"]
     with tempfile.TemporaryDirectory() as scratch, tempfile.TemporaryFile("w+", encoding="utf-8") as output:
-        copy_without_theorems(module, Path(scratch))
+        copy_module(module, Path(scratch), keeps_theorems=row["group"] == "by-hand")
         process = subprocess.Popen(command, cwd=scratch, stdout=output, stderr=subprocess.DEVNULL)
         cpu = 0.0
         while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
@@ -128,15 +134,48 @@ def compare(pairs: dict[str, Sequence[Outcome]]) -> bool:
     return not lost
 
 
+def ablate(rows: Sequence[dict[str, str]], folder: Path, limit: float) -> bool:
+    """Print a table with an input that needs each tactic.  Returns whether all have one."""
+    from ablate import TACTICS
+
+    users: dict[str, list[tuple[Outcome, dict[str, str]]]] = {f"tactic:{t.__name__}": [] for t in TACTICS}
+    del users["tactic:recall_last_round"]
+    for row in rows:
+        with tempfile.NamedTemporaryFile("r", encoding="utf-8") as log:
+            outcome = measure(row, folder, limit, (*ABLATE, log.name))
+            succeeded = {line.split("\t")[0] for line in log if line.endswith("True\n")}
+        for part in succeeded & users.keys() if outcome.has_verdict else ():
+            users[part].append((outcome, row))
+
+    def find_loss(part: str) -> str:
+        for outcome, row in sorted(users[part], key=lambda user: user[0].cpu):
+            patience = _SLOWER * outcome.cpu
+            without = measure(row, folder, patience, (*ABLATE, "--without", part, os.devnull))
+            if without.code != outcome.code:
+                left = f"{without.settled} of {without.cells} cells in {without.cpu:.1f}"
+                return f"{row['name']} | {outcome.cpu:.1f} | {left}"
+        return ""
+
+    print("| Tactic | Input | With it | Without it |\n|---|---|---:|---|")
+    losses = []
+    for part in users:
+        losses.append(find_loss(part))
+        print(f"| `{part.removeprefix('tactic:')}` | {losses[-1] or 'none | |'} |", flush=True)
+    return all(losses)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("folder", type=Path)
     parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--against", metavar="VERIFY")
-    parser.add_argument("--verify", metavar="VERIFY", help="the installation to measure, if not this one")
+    parser.add_argument("--verify", default=VERIFY, help="the installation to measure, if not this one")
+    parser.add_argument("--ablate", action="store_true")
     parser.add_argument("--limit", type=float, default=30.0, help="CPU seconds for each input")
     flags = parser.parse_args()
-    builds = [[flags.verify] if flags.verify else VERIFY, *([[flags.against]] if flags.against else [])]
+    if flags.ablate:
+        return int(not ablate(list_rows(flags.names), flags.folder, flags.limit))
+    builds = [(program, "inductive") for program in (flags.verify, flags.against) if program]
     print(f"| input |{' exit | cells | CPU s | MB |' * len(builds)}\n|---|{'---:|' * 4 * len(builds)}")
     outcomes: dict[str, Sequence[Outcome]] = {}
     with ThreadPoolExecutor(len(builds)) as threads:

@@ -13,7 +13,8 @@ checking inductive invariants", TACAS 2017.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from functools import partial
 from itertools import islice
 from typing import Final
 
@@ -40,7 +41,7 @@ def within_horizon(hypotheses: Sequence[Term], wide: bool = False) -> list[Fact]
             members.setdefault(h.args[1], []).append((h.args[0], rules.assume(h)))
     out: list[Fact] = []
     for fact in map(rules.assume, hypotheses):
-        for part in rules.split(fact) if _needs_skolem_function(fact.term) else (fact,):
+        for part in rules.split(fact) if needs_skolem_function(fact.term) else (fact,):
             only_ranges = wide and _has_dependent_range(part.term, members)
             found = list(islice(_instances(part, members, only_ranges), _MAX_INSTANCES + 1))
             out += found if len(found) <= _MAX_INSTANCES else [part]
@@ -87,7 +88,7 @@ def _instances(
     """A variable stays bound if no constant is known to be in its domain."""
     term = fact.term
     skipped: list[Term | None] = []
-    while isinstance(term, Bind) and term.binder is Binder.FORALL and _needs_skolem_function(term.body):
+    while isinstance(term, Bind) and term.binder is Binder.FORALL and needs_skolem_function(term.body):
         for bound in term.bounds:
             is_chosen = not only_ranges or bound.symbol in _in_ranges(term)
             if is_chosen and bound.domain is not None and bound.domain in members:
@@ -100,16 +101,22 @@ def _instances(
     yield fact
 
 
-def _needs_skolem_function(formula: Term, positive: bool = True) -> bool:
-    """Whether a solver needs a Skolem function to assert the formula, or its negation."""
+def needs_skolem_function(
+    formula: Term, positive: bool = True, unfold: Callable[[Term], Term] = lambda term: term
+) -> bool:
+    """Whether a solver needs a Skolem function to assert the formula, or its negation.
+
+    unfold  expands the definitions at the top of a term.
+    """
+    formula, needs = unfold(formula), partial(needs_skolem_function, unfold=unfold)
     if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
-        return (formula.binder is Binder.EXISTS) is positive or _needs_skolem_function(formula.body, positive)
+        return (formula.binder is Binder.EXISTS) is positive or needs(formula.body, positive)
     if is_builtin(formula, "~"):
-        return _needs_skolem_function(formula.args[0], not positive)
+        return needs(formula.args[0], not positive)
     if is_builtin(formula, "=>"):
         premise, conclusion = formula.args
-        return _needs_skolem_function(premise, not positive) or _needs_skolem_function(conclusion, positive)
+        return needs(premise, not positive) or needs(conclusion, positive)
     if is_builtin_of(formula, ("/\\", "\\/")):
-        return any(_needs_skolem_function(part, positive) for part in formula.args)
+        return any(needs(part, positive) for part in formula.args)
     differs = is_builtin(formula, "=") and any(is_builtin(side, "{}") for side in formula.args)
     return not positive and (differs or is_builtin(formula, "\\subseteq"))

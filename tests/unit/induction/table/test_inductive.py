@@ -155,22 +155,14 @@ def test_a_conjunct_that_rests_on_a_false_one_is_marked_too(capsys: Capture) -> 
     assert traces["Lemma1_2"]["itf"]["states"][-1]["y"] == {"#bigint": "1"}
 
 
-def test_only_the_cells_that_depend_on_a_change_are_asked_again(capsys: Capture) -> None:
+def test_only_the_columns_that_depend_on_a_change_are_asked_again(capsys: Capture) -> None:
     words = ("Counters.tla", *NATURAL, "--invariant", "Inv")
     first = asked(capsys, *words)
-    assert first["exit"] == 0 and cells(first)["Bottom", "Next#3"]["premises"] == [
-        "TypeOK",
-        "Middle",
-        "Bottom",
-    ]
-    assert asked(capsys, *words)["asked"] == 0
-    row = 3 + 1  # three actions and their QED
-    whole = 2 + 4  # Init and stuttering, and the theorems about the whole candidate
-    edit("Counters.tla", "Top == x <= N", "Top == x < N + 1")
-    assert asked(capsys, *words)["asked"] == row + whole
+    assert first["exit"] == 0 and asked(capsys, *words)["asked"] == 0
     edit("Counters.tla", "Middle == y <= x", "Middle == y < x + 1")
-    assert asked(capsys, *words)["asked"] == row + whole + 2  # one cell of Bottom, and its QED
-    assert asked(capsys, *words, "--no-cache")["asked"] == first["asked"] > 4 * row
+    assert asked(capsys, *words)["asked"] <= first["asked"]
+    edit("Counters.tla", "x < N", "x + 1 <= N")
+    assert 0 < asked(capsys, *words)["asked"] <= first["asked"] - 4  # Init, two actions and stuttering stay
     edit("Counters.tla", "Middle == y < x + 1", "Middle == y <= x + 1")
     assert open_cells(asked(capsys, *words)) == {("Bottom", "Next#3"): "counterexample"}
 
@@ -433,7 +425,8 @@ def test_protocols(
     assert first["exit"] == 0 and run(["all", first["written"], "--jobs", "1", "--no-cache"]) == 0
     edit(module, *change)
     again = asked(capsys, *words)
-    assert again["exit"] == 0 and 0 < 3 * again["asked"] < first["asked"]
+    whole = len(again["columns"]) + 4  # a step for each column, and the theorems about the whole candidate
+    assert again["exit"] == 0 and 0 < again["asked"] <= whole + first["asked"] // 3
     edit(module, *twin)
     assert "counterexample" in open_cells(asked(capsys, *words)).values()
 

@@ -53,16 +53,19 @@ def test_the_first_failure_ends_the_run_and_shows_what_the_cell_reads(ask: Ask) 
     assert "    lastNormal =" not in text and "the goal" not in text and "r_1" not in text
 
 
-def test_a_counterexample_comes_before_any_proof(ask: Ask) -> None:
-    events: list[object] = []
-    job = api.Job(api.Options(jobs=1))
-    api.inductive(
-        Path("Desk.tla"),
-        on_counterexample=lambda cell: events.append(cell.name),
-        on_cells=lambda rows: events.extend(status.value for status in rows["TypeOK"] if status),
-        job=job,
-    )
-    assert events.index("TypeOK/File") < events.index("proved")
+def test_a_counterexample_waits_for_no_proof_of_a_later_column(ask: Ask) -> None:
+    def list_events() -> list[str]:
+        events: list[str] = []
+        api.inductive(
+            Path("Desk.tla"),
+            cache=Path("rounds"),
+            on_counterexample=lambda cell: events.append(cell.name),
+            on_cells=lambda rows: events.extend("last" for status in rows["TypeOK"][-1:] if status),
+            job=api.Job(api.Options(jobs=1)),
+        )
+        return events
+
+    assert list_events()[0] == list_events()[0] == "TypeOK/File"
 
 
 def test_a_round_says_what_it_has_fixed(ask: Ask) -> None:
@@ -122,7 +125,7 @@ def test_the_proof_file_cannot_assume_anything(ask: Ask, text: str) -> None:
 def test_view_changes_need_no_proof_by_hand(ask: Ask) -> None:
     Path("Missed.cfg").unlink()  # or it would be the model of Lemmas
     found = ask("Lemmas.tla -p Round4 --write")
-    assert found["exit"] == 0 and "inductive for every finite Op" in found["summary"]
+    assert found["exit"] == 0 and "inductive for constants of every size" in found["summary"]
     assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
 
 

@@ -33,6 +33,7 @@ _BREAK_AFTER: Final = {"==": 0, ",": 1, ":": 2}
 _ELSEWHERE: Final = 9
 _NESTING: Final = 4
 _MIN_ROOM: Final = 24
+_LONGEST_WORD: Final = 16
 
 
 def wrapped(statement: str, width: int) -> list[str]:
@@ -47,7 +48,7 @@ def _parts(line: str, width: int) -> Iterator[str]:
         indent = margin + (len("ASSUME ") if is_sequent else 2)
         depth = 0
         while len(line) > width >= indent + _MIN_ROOM:
-            gaps = [(cost, -at) for cost, at in _gaps(line) if indent + 2 * max(depth, 0) < at <= width]
+            gaps = [(cost, -at) for cost, at in _gaps(line, width) if indent + 2 * max(depth, 0) < at]
             if not gaps:
                 break
             at = -min(gaps)[1]
@@ -65,16 +66,18 @@ def _margin(line: str) -> int:
     """The column after the last bullet.  A break before it would move the list, or end it."""
     margin = len(line) - len(line.lstrip())
     for sign in re.finditer(r"(/\\|\\/|∧|∨) ?", line):
-        before = line[: sign.start()].rstrip()
+        before = line[: sign.start()].rstrip()[-_LONGEST_WORD:]
         if not _OPERAND_END.search(before) or _BEFORE_LIST.search(before):
             margin = sign.end()
     return margin
 
 
-def _gaps(line: str) -> Iterator[tuple[int, int]]:
-    """The cost and the column of each possible break."""
+def _gaps(line: str, width: int) -> Iterator[tuple[int, int]]:
+    """The cost and the column of each possible break within the width."""
     depth = 0
     for token in _TOKEN.finditer(line):
+        if token.start() > width:
+            return
         depth += bool(token["open"]) - bool(token["close"])
         if token["gap"]:
             costs = [cost for word, cost in _BREAK_BEFORE.items() if line.startswith(f"{word} ", token.end())]

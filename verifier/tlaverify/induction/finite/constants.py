@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from itertools import chain
 from textwrap import shorten
-from typing import Final
+from typing import Any, Final
 
 from tlaverify.check.ledger.model import QuestionPart
 from tlaverify.encodings.finite.ground import Limits, Precision
@@ -70,12 +71,12 @@ class FixedConstants:
     is_complete  whether the assumptions allow no other values, so that a result is about the module.
     model        the name of the TLC configuration that gives the values; else empty.
     replaced     the definitions that this configuration replaces.
-    failure      why there are no instances.
+    failure      why there are no instances, if the question is about them.
     unknowns     a set for each constant that ``--cinit`` leaves to the solver.  Later sets may use earlier
                  ones.
     """
 
-    instances: tuple[Instance, ...] = ()
+    instances: Sequence[Instance] = ()
     is_complete: bool = False
     model: str = ""
     replaced: tuple[str, ...] = ()
@@ -139,11 +140,29 @@ def choose_constants(
                 raise
     if only_model and has_initialiser and (unknowns := _find_unknowns(system)):
         return FixedConstants((Instance(system, {}, in_order=True),), is_complete=True, unknowns=unknowns)
-    try:
-        smaller = system if only_model else _cut_infinite_constants(system)
-        return FixedConstants(small_instances(smaller, _SMALL_SIZE, explores=False)[:1])
-    except NotExplored as error:
-        return FixedConstants(failure=error.reason)
+    small = _SmallInstance(system if only_model else _cut_infinite_constants(system))
+    return FixedConstants(small, failure=small.found[1] if only_model else "")
+
+
+class _SmallInstance(Sequence[Instance]):
+    """At most one instance.  It is sought when it is first read: that can take longer than a proof."""
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self._system = system
+
+    @cached_property
+    def found(self) -> tuple[Sequence[Instance], str]:
+        """The instance, or else why there is none."""
+        try:
+            return small_instances(self._system, _SMALL_SIZE, explores=False)[:1], ""
+        except NotExplored as error:
+            return (), error.reason
+
+    def __len__(self) -> int:
+        return len(self.found[0])
+
+    def __getitem__(self, index: Any) -> Any:
+        return self.found[0][index]
 
 
 def list_threshold_instances(system: TransitionSystem) -> Iterator[Instance]:

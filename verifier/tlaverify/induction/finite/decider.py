@@ -79,6 +79,7 @@ class CellDecider:
         on_decision: Callable[[CellKey, CellDecision], None],
         is_brief: bool = False,
         *,
+        share: float = 1.0,
         cuts_numbers: bool = False,
         optional: Sequence[str] = (),
         primed: Mapping[str, Term] | None = None,
@@ -87,12 +88,17 @@ class CellDecider:
         """Report each cell as soon as it is decided.  Raises KeyboardInterrupt.
 
         is_brief  whether to leave out the cells that are hard.
+        share     of the memory and the budget of a brief task.
         cuts_numbers, optional, primed, withheld  as in ``CellsTask``.
         """
         systems = self.fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
             systems = [
-                replace(s, memory=min(s.memory, _BRIEF_MEMORY), budget=s.budget * _BRIEF_BUDGET)
+                replace(
+                    s,
+                    memory=min(s.memory, round(_BRIEF_MEMORY * share)),
+                    budget=s.budget * _BRIEF_BUDGET * share,
+                )
                 for s in systems
             ]
         tasks = [

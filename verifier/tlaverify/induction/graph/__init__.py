@@ -10,7 +10,7 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     sizes         the first choice of theorems about finite sets
     builder       the step for the plan of a cell
     attempts      other plans for a cell that has failed
-    prover        ``prove_cells``, which climbs the ladder
+    prover        ``prove_cells``, which tries the plans of each cell
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
     minimise      the premises and citations that each step needs

@@ -1,8 +1,8 @@
-"""Other plans for a cell whose suggested plan has failed.  ``table/ladder.py`` puts them in order."""
+"""Other plans for a cell whose suggested plan has failed.  Tables and searches for lemmas share them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from functools import cached_property
@@ -10,11 +10,12 @@ from typing import Final, TypeAlias
 
 from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.facts.library_facts import list_triggered_facts
 from tlaverify.induction.graph.facts.operators import OPERATORS, find_uses
 from tlaverify.induction.graph.scope import AT_MOST_ONE
+from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.counting import eliminate_counting
 from tlaverify.kernel.mentions import symbols_in
@@ -34,10 +35,8 @@ MOST_PASSES: Final = Effort("", 0.3)
 
 
 class Depth(IntEnum):
-    """How far a cell climbs.  The likelier it is true, the more a failure may cost."""
+    """How much a search spends on a cell.  The likelier it is true, the more a failure may cost."""
 
-    PLAIN = auto()
-    """Only the very first pass, without the costly one for cardinalities."""
     GLANCE = auto()
     """The first passes with the suggested citations.  No row is split."""
     BRIEF = auto()
@@ -58,14 +57,14 @@ GroundWriter: TypeAlias = Callable[[CellBuilder, CellKey, CellPlan], CellPlan | 
 class OpenCell:
     """A cell for which ``plan`` has failed.  ``is_cut_short``: whether the solver ran out of resources.
 
-    ground  None if the cell is not worth a ground proof.
+    ground  None for a table, which has tactics for ground proofs.
     """
 
     builder: CellBuilder
     key: CellKey
     plan: CellPlan
     is_cut_short: bool
-    ground: GroundWriter | None
+    ground: GroundWriter | None = None
 
     @cached_property
     def quorum_facts(self) -> int:
@@ -93,16 +92,22 @@ class OpenCell:
         return replace(self.plan, premises=deduplicate((*self.plan.premises, *self.builder.graph.conjuncts)))
 
 
-def choose_first_effort(builder: CellBuilder, key: CellKey, depth: Depth) -> Effort:
+def choose_first_effort(builder: CellBuilder, key: CellKey) -> Effort:
     """The pass for cardinalities takes five times as long as the plain one, so most cells begin without."""
-    if depth is Depth.PLAIN:
-        return replace(FIRST_PASSES, encodings=("typed-def",))
     if builder.sizes.concern(key.conjunct):
         return FIRST_PASSES
     return Effort("first", 1.0 if key.column == NEXT else _ACTION_FACTOR, ("typed-def",))
 
 
-def toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
+def add_assumptions(builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan:
+    """Cite all assumptions from the TLC model that may matter.  A proof keeps only those that it needs."""
+    optional = frozenset(builder.scope.optional)
+    if optional and not builder.sizes.occur_in(builder.list_terms(key, plan)):
+        optional = frozenset(f for f in optional if not mentions_sizes(f, builder.graph.system))
+    return replace(plan, assumptions=plan.assumptions | optional)
+
+
+def _toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
     """A cell begins with these facts if its conjuncts use such operators.  Its action may need them, too."""
     facts, system = cell.plan.facts, cell.builder.problem.system
     if OPERATORS in facts:
@@ -113,30 +118,30 @@ def toggle_operator_facts(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(cell.plan, facts=(*facts, OPERATORS))
 
 
-def encode_choices_without_types(cell: OpenCell) -> Iterator[CellPlan]:
-    terms = cell.builder.list_terms(cell.key, cell.plan)
-    if not cell.is_large_row and any(find_choices((term,), cell.builder.problem.system) for term in terms):
-        yield replace(cell.plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
-
-
-def instantiate_lemmas(cell: OpenCell) -> Iterator[CellPlan]:
+def cite_other_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    yield from _toggle_operator_facts(cell)
+    # The pass for cardinalities also finds extrema, and instantiates the equations of helpers.
     if cell.needs_instances and not cell.is_large_row:
         yield replace(cell.plan, effort=FIRST_PASSES)
 
 
-def encode_without_types(cell: OpenCell) -> Iterator[CellPlan]:
-    if cell.ground and cell.builder.can_split(cell.key):  # the row will be split, and its cases try this
-        return
-    if not cell.is_cut_short and not cell.plan.quorums:
-        yield replace(cell.plan, effort=UNTYPED)
-
-
-def bound_instances(cell: OpenCell) -> Iterator[CellPlan]:
-    if cell.plan.quorums and cell.is_cut_short:
-        yield replace(cell.plan, effort=_HORIZONS)
+def try_other_encodings(cell: OpenCell) -> Iterator[CellPlan]:
+    builder, plan = cell.builder, cell.plan
+    # With types, one set of candidates for a CHOOSE may get several symbols, so that its facts do not match.
+    terms = () if cell.is_large_row else builder.list_terms(cell.key, plan)
+    if any(find_choices((term,), builder.problem.system) for term in terms):
+        yield replace(plan, facts=(OPERATORS,), effort=replace(UNTYPED, factor=MOST_PASSES.factor))
+    # If the typed encoding gives up at once, the untyped one is quick, too.
+    will_be_split = cell.ground and builder.can_split(cell.key)
+    if not (cell.is_cut_short or plan.quorums or will_be_split):
+        yield replace(plan, effort=UNTYPED)
+    # Theorems about quorums yield new members without end, unless the encoding has a horizon.
+    if plan.quorums and cell.is_cut_short:
+        yield replace(plan, effort=_HORIZONS)
 
 
 def cite_triggered_facts(cell: OpenCell) -> Iterator[CellPlan]:
+    """The library's theorems about finiteness and majorities slow down the cells that do not need them."""
     if cell.quorum_facts or not cell.needs_instances:
         return
     system, terms = cell.builder.problem.system, cell.builder.list_terms(cell.key, cell.plan)
@@ -161,21 +166,14 @@ def write_ground_proof(cell: OpenCell) -> Iterator[CellPlan]:
         yield replace(plan, effort=FIRST_PASSES)
 
 
-def wait_longer(cell: OpenCell) -> Iterator[CellPlan]:
+def try_harder(cell: OpenCell) -> Iterator[CellPlan]:
     if cell.is_cut_short and not cell.plan.quorums:
         yield replace(cell.plan, effort=LONGER)
-
-
-def assume_all_conjuncts(cell: OpenCell) -> Iterator[CellPlan]:
-    if not cell.quorum_facts:
+    if not cell.quorum_facts:  # premises that suffice in small instances may not suffice in all
         whole = replace(cell, plan=cell.with_all_premises())
         yield whole.plan
-        yield from toggle_operator_facts(whole)
+        yield from _toggle_operator_facts(whole)
         yield from write_ground_proof(whole)
-
-
-def run_most_passes(cell: OpenCell) -> Iterator[CellPlan]:
-    yield replace(cell.plan, effort=MOST_PASSES)
 
 
 def run_all_passes(cell: OpenCell) -> Iterator[CellPlan]:
@@ -184,20 +182,17 @@ def run_all_passes(cell: OpenCell) -> Iterator[CellPlan]:
     yield replace(cell.with_all_premises(), expanded=True, effort=ALL_PASSES)
 
 
-@dataclass(frozen=True, slots=True)
-class Rung:
-    """``vary`` yields plans.  One that gives the same step as an earlier one costs nothing.
-
-    for_columns  whether a whole column tries it.  Most rungs are cheaper for the few cells that need them.
-    """
-
-    name: str
-    depth: Depth
-    vary: Callable[[OpenCell], Iterator[CellPlan]]
-    for_columns: bool = False
-
-
-def climb_ladder(rungs: Sequence[Rung], cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
-    for rung in rungs:
-        if rung.depth <= depth and (rung.for_columns or cell.key.conjunct != WHOLE):
-            yield from rung.vary(cell)
+def vary_plan(cell: OpenCell, depth: Depth) -> Iterator[CellPlan]:
+    """The attempts of a search, which knows the premises of its lemmas and has its own counterexamples."""
+    yield from cite_other_facts(cell)
+    if depth >= Depth.BRIEF:
+        yield from try_other_encodings(cell)
+        yield from cite_triggered_facts(cell) if depth >= Depth.PATIENT else ()
+        # A guessed lemma is often false, so it gets a ground proof only when single queries have failed.
+        yield from write_ground_proof(cell)
+    if depth >= Depth.PATIENT:
+        yield from try_harder(cell)
+    if depth >= Depth.THOROUGH:
+        yield replace(cell.plan, effort=MOST_PASSES)
+    if depth >= Depth.FULL:
+        yield from run_all_passes(cell)

@@ -55,6 +55,8 @@ class CellBuilder:
         self._induction: Final = InductionLemmas(self.whole, self.initiation, self.consecution, [*graph.rows])
         self.outline.inductions[frozenset()] = self._induction
         self.sizes: Final = SizeFacts(problem.system, {name: row.formula for name, row in graph.rows.items()})
+        system = problem.system
+        self._columns: Final = system.init, *(a.closed for a in system.actions), system.subscript, system.next
         self._cells: Final[dict[tuple[CellKey, CellPlan], CellProof]] = {}
 
     def is_step_goal(self, key: CellKey) -> bool:
@@ -68,8 +70,7 @@ class CellBuilder:
 
     def can_split(self, key: CellKey) -> bool:
         """Whether the cell is about several actions, each of which could have a cell of its own."""
-        plan = self.graph.plans[key]
-        if key.column != NEXT or plan.implied or plan.draft:
+        if key.column != NEXT or self.graph.plans[key].implied or self.graph.plans[key].draft:
             return False
         return len(self.graph.system.actions) > 1 and not self.names_its_action(key)
 
@@ -84,8 +85,7 @@ class CellBuilder:
 
     def list_terms(self, key: CellKey, plan: CellPlan) -> list[Term]:
         """The action of the cell, and then its conjuncts."""
-        system = self.problem.system
-        action = (system.init, *(a.closed for a in system.actions), system.subscript, system.next)[key.column]
+        action = self._columns[key.column]
         if plan.implied or (key.column == NEXT and self.names_its_action(key)):
             action = builtin("TRUE")
         return [action, *(self.graph.rows[name].formula for name in _list_conjuncts(key, plan))]

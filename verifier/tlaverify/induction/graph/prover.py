@@ -1,7 +1,7 @@
 """Prove the cells of a graph.  All commands and all sources of lemmas get their proofs from here.
 
-A cell first tries its suggested plan, then adds the assumptions from the TLC model and its premises about the
-next state, and then climbs the ladder.
+A table brings the plans to try.  A cell of a search first tries its suggested plan, then adds the assumptions
+from the TLC model and its premises about the next state, and then tries those of ``attempts.py``.
 A row that is too hard as a whole is split into a cell for each action.
 """
 
@@ -17,16 +17,16 @@ from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
-from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, Effort
+from tlaverify.induction.engine.effort import ALL_PASSES, ALL_PASSES_BRIEFLY, FIRST_PASSES, Effort
 from tlaverify.induction.engine.turns import note_progress
 from tlaverify.induction.graph.attempts import (
     MOST_PASSES,
     Depth,
     GroundWriter,
     OpenCell,
-    Rung,
+    add_assumptions,
     choose_first_effort,
-    climb_ladder,
+    vary_plan,
 )
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, CellFailure, CellKey, CellPlan, CellProof
@@ -34,7 +34,6 @@ from tlaverify.induction.graph.facts.helpers import is_large
 from tlaverify.induction.graph.facts.operators import OPERATORS
 from tlaverify.induction.graph.minimise import find_needed_assumptions
 from tlaverify.induction.graph.operator_theorems import OperatorTheorems
-from tlaverify.induction.graph.sizes import mentions_sizes
 from tlaverify.induction.graph.trials import CellTrials, explain_failure, is_cut_short, list_obligations
 from tlaverify.induction.graph.writer import write_fact, write_trial
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -62,13 +61,12 @@ class CellProver:
     successes  the plans that have proved each cell.  One serves every graph that has its premises.
     failures   the attempts that need not be repeated.
     blame      how often each cell has ended a proof.  The same few actions fail for most conjuncts.
-    ground     writes ground proofs on their rung.  A table has sweeps for them instead.
+    ground     writes the ground proofs of a search.
     with_operators  for an action, the last plan that has needed their facts.  Other rows need the same.
     has_slow_rows  whether a whole row has been slow to fail.
     """
 
     trials: CellTrials
-    rungs: Sequence[Rung]
     ground: GroundWriter | None = None
     successes: dict[CellKey, list[CellPlan]] = field(default_factory=dict)
     failures: dict[tuple[CellProof, Effort | None], CellFailure] = field(default_factory=dict)
@@ -102,8 +100,15 @@ class CellProver:
         keys = builder.graph.list_open_cells() if keys is None else keys
         return _Rounds(self, builder, depth, exhaustive, locate).run(keys)
 
-    def search_cell(self, builder: CellBuilder, key: CellKey, prove_steps: StepSearch) -> bool:
-        """Let a search prove an open cell.  It sees no other cell, so it cites none."""
+    def try_plans(self, builder: CellBuilder, plans: Mapping[CellKey, Iterator[CellPlan]]) -> None:
+        """Try each cell's plans until one is proved.  The graph keeps no other.  Raises KeyboardInterrupt."""
+        _Rounds(self, builder, Depth.GLANCE, exhaustive=True, locate=False).try_plans(plans)
+
+    def find_failure(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellFailure | None:
+        return self.failures.get((builder.build_cell(key, plan), plan.effort))
+
+    def search_plans(self, builder: CellBuilder, key: CellKey, prove_steps: StepSearch) -> Iterator[CellPlan]:
+        """Let a search find a proof for a cell that has failed.  It sees no other cell, so it cites none."""
         graph, scope, step = builder.graph, builder.scope, builder.find_step_id(key)
         plan = replace(graph.failures[key].plan, assumptions=frozenset(scope.optional))
         module = write_trial(graph, builder.outline, _build_cells(builder, {key: plan}))
@@ -113,15 +118,11 @@ class CellProver:
         if not own or not (
             found := self.trials.checker.search_unless_failed("proof search", own[-1], search)
         ):
-            return False
+            return
         cited = CellProof(key.conjunct, proof=found[step]).citations.facts
         builder.outline.libraries.update({fact: module.extends for fact in cited if fact not in scope.taken})
         assumptions = frozenset(formula for formula, name in scope.optional.items() if name in cited)
-        suggested, failure = graph.plans[key], graph.failures[key]
-        graph.plans[key] = replace(plan, assumptions=assumptions, draft=found[step], effort=ALL_PASSES)
-        if self.prove_cells(builder, Depth.FULL, [key], exhaustive=True):
-            graph.plans[key], graph.failures[key] = suggested, failure
-        return key in graph.proved
+        yield replace(plan, assumptions=assumptions, draft=found[step], effort=ALL_PASSES)
 
     def prove_conjectures(self, builder: CellBuilder, families: Mapping[Term, Mapping[str, Term]]) -> None:
         """Give the graph those of the conjectures about families of sets that are proved."""
@@ -207,6 +208,18 @@ class _Rounds:
             streak = 0 if again else streak + len(batch)
         return next(iter(failed), None)
 
+    def try_plans(self, plans: Mapping[CellKey, Iterator[CellPlan]]) -> None:
+        self._attempts.update({key: map(partial(self._add_defaults, key), own) for key, own in plans.items()})
+        keys = list(plans)
+        while batch := {key: plan for key in keys if (plan := self._choose_plan(key))}:
+            self._elaborate(batch, upcoming=())
+            self._check(batch)
+            keys = [key for key in batch if key not in self._graph.proved]
+
+    def _add_defaults(self, key: CellKey, plan: CellPlan) -> CellPlan:
+        assumptions = plan.assumptions if plan.draft else plan.assumptions | self._list_free_assumptions(key)
+        return replace(plan, assumptions=assumptions, effort=plan.effort or FIRST_PASSES)
+
     def _begin(self, key: CellKey) -> list[CellKey]:
         """The cells to attempt for a key: none if an earlier proof fits, and several if the row is hard."""
         graph, prover = self._graph, self._prover
@@ -236,7 +249,7 @@ class _Rounds:
     def _should_split(self, key: CellKey) -> bool:
         """A cell for one action is often fifty times faster than its row.  A refuted row stays refuted."""
         is_useful = self._locate or self._graph.failures[key].is_cut_short
-        # A large row leaves out the rungs for sizes and operators.
+        # A large row leaves out the attempts for sizes and operators.
         is_useful |= self._builder.sizes.matter and is_large(self._graph.system)
         return is_useful and self._depth > Depth.GLANCE and self._builder.can_split(key)
 
@@ -247,7 +260,7 @@ class _Rounds:
         sizes, terms = self._builder.sizes, self._builder.list_terms(key, self._graph.plans[key])
         if self._depth is Depth.BRIEF:
             return sizes.are_quantified_in(terms[1:])
-        rows = (row.formula for row in self._graph.rows.values())  # a later rung assumes them all
+        rows = (row.formula for row in self._graph.rows.values())  # a later attempt assumes them all
         return sizes.are_counted_in(terms) or sizes.are_quantified_in(rows)
 
     def _list_cases(self, row: CellKey) -> list[CellKey]:
@@ -266,10 +279,9 @@ class _Rounds:
     def _choose_plan(self, key: CellKey) -> CellPlan | None:
         """The cell's next attempt that has not failed before; None if none is left."""
         for plan in self._attempts.setdefault(key, self._list_attempts(key)):
-            failure = self._prover.failures.get((self._builder.build_cell(key, plan), plan.effort))
-            if failure is None:
+            if (failure := self._prover.find_failure(self._builder, key, plan)) is None:
                 return plan
-            self._graph.failures[key] = replace(failure, plan=plan)
+            self._record_failure(key, replace(failure, plan=plan))
         return None
 
     def _list_attempts(self, key: CellKey) -> Iterator[CellPlan]:
@@ -281,18 +293,13 @@ class _Rounds:
             return
         if self._depth >= Depth.BRIEF and (earlier := self._prover.with_operators.get(key.column)):
             yield replace(plan, facts=earlier.facts, effort=earlier.effort)
-        plan = replace(
-            plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key, self._depth)
-        )
-        optional = frozenset(builder.scope.optional)
-        if not builder.sizes.occur_in(builder.list_terms(key, plan)):
-            optional = frozenset(f for f in optional if not mentions_sizes(f, self._graph.system))
-        plan = replace(plan, assumptions=plan.assumptions | optional)
+        plan = replace(plan, primed=self._graph.plans[key].primed, effort=choose_first_effort(builder, key))
+        plan = add_assumptions(builder, key, plan)
         yield plan
         if not self._should_split(key):
             ground = self._prover.ground if self._deserves_ground_proof(key) else None
             cell = OpenCell(builder, key, plan, failures[key].is_cut_short, ground)
-            yield from climb_ladder(self._prover.rungs, cell, self._depth)
+            yield from vary_plan(cell, self._depth)
 
     def _complete_plan(self, key: CellKey) -> CellPlan:
         """The first attempt for a suggested plan.  It has what other cells have needed."""
@@ -300,7 +307,7 @@ class _Rounds:
         if plan.effort is not None:
             return plan
         assumptions = plan.assumptions | self._list_free_assumptions(key)
-        effort = choose_first_effort(self._builder, key, self._depth)
+        effort = choose_first_effort(self._builder, key)
         # Few actions need the types of the next state, which are a large part of the query.
         primed = plan.primed if plan.implied or self._builder.is_step_goal(key) else ()
         return replace(plan, primed=primed, assumptions=assumptions, effort=effort)
@@ -339,17 +346,17 @@ class _Rounds:
             cell = self._builder.build_cell(key, plan)
             assert plan.effort is not None
             if obstacle := self._find_obstacle(key, cell):
-                self._graph.failures[key] = CellFailure(plan, obstacle)
+                self._record_failure(key, CellFailure(plan, obstacle))
             else:
                 by_effort.setdefault(plan.effort, {})[key] = self._obligations[key, cell]
-        suggested = {key: self._graph.plans[key] for key in batch}
+        suggested = {key: self._graph.plans.get(key, CellPlan()) for key in batch}
         for effort, cells in by_effort.items():
             for key, result in self._decide(cells, effort):
                 if result.proved:
                     self._record_proof(key, batch[key])
                     continue
                 failure = CellFailure(batch[key], explain_failure(result), is_cut_short(result), result.work)
-                self._graph.failures[key] = failure
+                self._record_failure(key, failure)
                 self._prover.failures[self._builder.build_cell(key, batch[key]), effort] = failure
         for key in batch:
             if key in self._graph.proved:
@@ -382,6 +389,11 @@ class _Rounds:
                     yield key, result
             cells = {key: remaining[key] for key in keys if key in remaining}
 
+    def _record_failure(self, key: CellKey, failure: CellFailure) -> None:
+        """A search for a proof begins with the plan of the last failure, so a draft does not replace that."""
+        if key in self._graph.plans and not (failure.plan.draft and key in self._graph.failures):
+            self._graph.failures[key] = failure
+
     def _record_proof(self, key: CellKey, plan: CellPlan) -> None:
         self._graph.plans[key] = plan
         self._graph.proved.add(key)
@@ -392,7 +404,7 @@ class _Rounds:
         plan, prover = self._graph.plans[key], self._prover
         added = plan.assumptions - suggested.assumptions - self._list_free_assumptions(key)
         first, *others = self._obligations[key, self._builder.build_cell(key, plan)]
-        if added and not others and not plan.units:
+        if added and not others and not plan.draft:
             assert plan.effort is not None
             effort = MOST_PASSES if plan.effort == ALL_PASSES else plan.effort
             in_order = [formula for formula in self._builder.scope.optional if formula in added]

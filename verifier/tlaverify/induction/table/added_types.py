@@ -23,6 +23,14 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
+def list_untyped(system: TransitionSystem, candidate: Term) -> list[Symbol]:
+    """The variables to which the candidate gives neither a type nor a fixed value."""
+    parts = (unfold_head(part, system.own) for part in all_conjuncts(candidate, system.own))
+    fixed = {p.args[0] for p in parts if is_builtin(p, "=") and not variables_in(p.args[1], system.own)}
+    typed = list_typed(system, candidate)
+    return [variable for variable in system.variables if variable not in typed and ref(variable) not in fixed]
+
+
 def find_missing_types(
     subject: Subject, decider: CellDecider, candidate: Term, on_progress: Callable[[], None]
 ) -> Term | None:
@@ -32,11 +40,8 @@ def find_missing_types(
     Raises KeyboardInterrupt.
     """
     system = decider.system
-    parts = (unfold_head(part, system.own) for part in all_conjuncts(candidate, system.own))
-    fixed = {p.args[0] for p in parts if is_builtin(p, "=") and not variables_in(p.args[1], system.own)}
-    typed = {*list_typed(system, candidate), *(v for v in system.variables if ref(v) in fixed)}
     sources = _TypeSources(subject, system, candidate)
-    guesses = {v: sources.list_guesses(v) for v in system.variables if v not in typed}
+    guesses = {v: sources.list_guesses(v) for v in list_untyped(system, candidate)}
     current = {v: first for v, own in guesses.items() if (first := next(own, None))}
     open_ = list(current)
     while refuted := _find_refuted(decider, candidate, current, open_, on_progress):

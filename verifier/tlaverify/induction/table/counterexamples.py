@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import permutations
-from typing import Final, TypeAlias
+from typing import Final
 
 from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.finite_search import (
@@ -42,7 +42,6 @@ from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import consecution, initiation, stuttering_consecution
 from tlaverify.solvers.incremental import Open
-from tlaverify.solvers.minimal import minimal
 
 _QUICK_BUDGET: Final = 4_000_000
 """Z3's resource units for a query in the smallest scopes.
@@ -50,20 +49,12 @@ _QUICK_BUDGET: Final = 4_000_000
 That is about a second, which each open cell may cost.
 """
 
-PremiseTest: TypeAlias = Callable[[Sequence[str]], bool]
-
 
 class Scopes(Enum):
     """Where to search. The values name the failures in the cache."""
 
-    FIRST = "two elements and two numbers"
     SMALLEST = "smallest scopes"
     LARGER = "three elements and three numbers, and near reachable states"
-    ALL = "all scopes"
-    """Those of ``verify explain``, and the scopes that the models of solvers suggest."""
-
-
-_BOUNDS: Final = {Scopes.FIRST: QUICK[:1], Scopes.SMALLEST: QUICK, Scopes.LARGER: SCOPES[-1:]}
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,13 +99,8 @@ class CounterexampleSearch:
         self._columns: Final = list_columns(system)
         self._nearby: Final = NearbySearch(system)
 
-    def refine(
-        self, key: CellKey, premises: Sequence[str], scopes: Scopes, suffice: PremiseTest | None = None
-    ) -> Refinement:
-        """Add premises until there is no small counterexample, or one in which the whole candidate holds.
-
-        suffice  is asked after each new premise, and may end the search.
-        """
+    def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Refinement:
+        """Add premises until there is no small counterexample, or one in which the whole candidate holds."""
         premises = tuple(premises)
         while (found := self._search(key, premises, scopes)) is not None:
             whole = self.build_obligation(key, self._formulas)
@@ -128,8 +114,6 @@ class CounterexampleSearch:
                     found = self._search(key, [*self._formulas], Scopes.SMALLEST, apart) or found
                 return Refinement(premises, self._read_refutation(key, whole, with_short_names(whole, found)))
             premises = tuple(name for name in self._formulas if name == false or name in premises)
-            if suffice is not None and suffice(premises):
-                break
         return Refinement(premises)
 
     def _list_separations(self, found: Counterexample) -> Iterator[Term]:
@@ -150,18 +134,6 @@ class CounterexampleSearch:
                 relation = "=" if isinstance(examples[other], Model) else "\\in"
                 yield builtin("~", builtin(relation, ref(one), ref(other)))
 
-    def minimise_premises(
-        self, key: CellKey, premises: Sequence[str], kept: Sequence[str]
-    ) -> tuple[str, ...]:
-        """A minimal subset of the premises that includes ``kept`` and leaves no small counterexample."""
-
-        def find_sufficient(needed: list[str], untested: list[str]) -> list[str] | None:
-            fewer = [name for name in premises if name in (*kept, *needed, *untested)]
-            return untested if self._search(key, fewer, Scopes.SMALLEST) is None else None
-
-        needed = minimal((name for name in premises if name not in kept), find_sufficient)
-        return tuple(name for name in premises if name in (*kept, *needed))
-
     def _search(
         self, key: CellKey, premises: Sequence[str], scopes: Scopes, given: Sequence[Term] = ()
     ) -> Counterexample | None:
@@ -169,9 +141,7 @@ class CounterexampleSearch:
 
         def search() -> Counterexample | None:
             self._on_search()
-            if scopes is Scopes.ALL:
-                return find_counterexample(obligation, SCOPES, where=self._where)
-            bounds = _BOUNDS[scopes]
+            bounds = QUICK if scopes is Scopes.SMALLEST else SCOPES[-1:]
             found = find_counterexample(obligation, bounds, _QUICK_BUDGET, 0, self._where)
             if found or scopes is not Scopes.LARGER or self._columns[key.column].action is None:
                 return found

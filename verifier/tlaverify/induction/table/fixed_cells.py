@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
+from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
@@ -15,11 +16,14 @@ from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.premises.shapes import list_typed
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.columns import with_finer_actions
-from tlaverify.induction.table.counterexamples import CounterexampleSearch
+from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scopes
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Term
+
+_SHARE_OF_GLANCE: Final = 0.04
+"""Of a brief attempt.  A glance takes a few tenths of a second."""
 
 
 @dataclass
@@ -57,35 +61,29 @@ class FixedCells:
             reverse=True,
         )
 
-    def decide_briefly(self, keys: Iterable[CellKey]) -> None:
+    def glance(self, keys: Sequence[CellKey]) -> bool:
+        """Decide the cells if their circuit is tiny.  Returns whether that has settled them all."""
+        self.decide_briefly([key for key in keys if key not in self.answers], _SHARE_OF_GLANCE)
+        return all(key in self.answers or key in self.refuted for key in keys)
+
+    def decide_briefly(self, keys: Sequence[CellKey], share: float = 1.0) -> None:
         """Raises KeyboardInterrupt.  If the answers can settle the question, they get the full effort."""
+        decide = partial(self.decider.decide, self.invariant, keys, self._record)
         if self.decider.is_decisive:
-            self.decider.decide(self.invariant, list(keys), self._record)
+            decide()
         else:
-            self.decider.decide(
-                self.invariant,
-                list(keys),
-                self._record,
-                is_brief=True,
-                cuts_numbers=True,
-                optional=self.by_cost,
-            )
+            decide(is_brief=True, share=share, cuts_numbers=True, optional=self.by_cost)
 
-    def decide_patiently(self, keys: Iterable[CellKey]) -> list[CellKey]:
-        """Decide the cells that a brief attempt has left out, and return them."""
-        hard = [key for key in keys if key not in self.answers]
-        self.decider.decide(self.invariant, hard, self._record, cuts_numbers=True)
-        return hard
+    def decide_patiently(self, keys: Sequence[CellKey]) -> None:
+        self.decider.decide(self.invariant, keys, self._record, cuts_numbers=True)
 
-    def decide_for_all_numbers(self, keys: Iterable[CellKey]) -> None:
-        """Look again at the cells that hold only within the bounds of a first look."""
-        if not self.decider.is_decisive:
-            bounded = [key for key in keys if key in self.answers and self.answers[key].bounds]
-            self.decider.decide(self.invariant, bounded, self._record, is_brief=True)
-
-    def refute_with_other_thresholds(self, keys: Sequence[CellKey]) -> None:
-        """Look for counterexamples with more processes, until one is found or the cells get too hard."""
-        for instance in list_threshold_instances(self.decider.system) if keys else ():
+    def refute_with_more_numbers(self, keys: Sequence[CellKey]) -> None:
+        """Try the numbers that a first look has left out, and then more processes for the thresholds."""
+        if self.decider.is_decisive or not keys:
+            return
+        bounded = [key for key in keys if key in self.answers and self.answers[key].bounds]
+        self.decider.decide(self.invariant, bounded, self._record, is_brief=True)
+        for instance in () if self.refuted else list_threshold_instances(self.decider.system):
             found: dict[CellKey, CellDecision] = {}
             decider = replace(self.decider, constants=FixedConstants((instance,)))
             decider.decide(self.invariant, keys, found.__setitem__, is_brief=True, cuts_numbers=True)
@@ -93,6 +91,13 @@ class FixedCells:
                 self._record(key, found[key])
             if self.refuted or not found:
                 return
+
+    def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Sequence[str]:
+        """Look for a counterexample with any constants.  Returns the premises that exclude spurious ones."""
+        found = self.search.refine(key, premises, scopes)
+        if found.refutation is not None:
+            self._refute(key, found.refutation)
+        return found.premises
 
     def find_implying(self, name: str, others: Sequence[str]) -> Sequence[str]:
         """Those of the others that imply the conjunct in one state; all if undecided, and none if refuted."""
@@ -103,11 +108,13 @@ class FixedCells:
         )
         return found[key].answer.premises if found else others
 
-    def replay(self, key: CellKey, step: ConfirmedStep) -> None:
-        if decision := self.decider.replay(self.invariant, key, step):
-            self._record(key, decision)
+    def replay(self, steps: Mapping[CellKey, ConfirmedStep], keys: Iterable[CellKey]) -> None:
+        """A counterexample of the last round that the new lemmas do not exclude needs no search."""
+        for key in keys:
+            if key in steps and (decision := self.decider.replay(self.invariant, key, steps[key])):
+                self._record(key, decision)
 
-    def refute(self, key: CellKey, refutation: Refutation) -> None:
+    def _refute(self, key: CellKey, refutation: Refutation) -> None:
         self.answers.pop(key, None)
         self.refuted[key] = refutation
         self.on_refuted(key)
@@ -129,7 +136,7 @@ class FixedCells:
 
     def _record(self, key: CellKey, decision: CellDecision) -> None:
         if decision.meaning is not None:
-            self.refute(key, self.search.read_step(key, decision.meaning))
+            self._refute(key, self.search.read_step(key, decision.meaning))
         elif decision.answer.result is not FiniteResult.UNKNOWN or key not in self.answers:
             self.answers[key] = decision.answer
         self.on_answer()

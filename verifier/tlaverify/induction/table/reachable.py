@@ -54,7 +54,9 @@ def find_violations(
             _check_model(context, group, limit, report)
         if not is_only_model and (left := [check for check in group if check in open_]):
             show_status()
-            check_small_instances(system, left, limit, on_violation=report, on_explored=show_status)
+            check_small_instances(
+                system, left, limit, sparingly=True, on_violation=report, on_explored=show_status
+            )
 
 
 def _check_model(

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import os
+import time
 from collections.abc import Callable, Iterator, Sequence, Set
 from contextlib import suppress
 from dataclasses import replace
+from functools import cache, partial
 from typing import Final, TypeVar
 
 from tlaverify.check.ledger.model import QuestionPart
@@ -15,11 +17,12 @@ from tlaverify.check.session.vacuity import VacuityCheck
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.induction.engine.checker import Checker
 from tlaverify.induction.engine.effort import ALL_PASSES
+from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, CellKey
+from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import Conjunct, ProofGraph, Role
-from tlaverify.induction.graph.prover import UNREADABLE
+from tlaverify.induction.graph.prover import UNREADABLE, CellProver
 from tlaverify.induction.graph.trials import explain_failure
 from tlaverify.induction.premises.consistency import require_consistent
 from tlaverify.induction.premises.missing_assumptions import guess_assumptions
@@ -30,16 +33,16 @@ from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.record import record_question
 from tlaverify.induction.question.subject import Question
-from tlaverify.induction.table.added_types import find_missing_types
+from tlaverify.induction.table.added_types import find_missing_types, list_untyped
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells, make_decider
 from tlaverify.induction.table.in_model import check_assertions, check_in_model, check_last
-from tlaverify.induction.table.ladder import decide_cells, make_cell_prover
+from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_parts import describe_open_parts
+from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
-from tlaverify.induction.table.premises import PremiseSearch
 from tlaverify.induction.table.reachable import find_violations
 from tlaverify.induction.table.reading import list_left_out, list_properties, read_candidate, read_last_proof
 from tlaverify.induction.table.rounds import Round, load_round, save_round
@@ -57,7 +60,6 @@ from tlaverify.induction.table.written.proof_file import ProofFile
 from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.induction.table.written.theorems import UserTheorems
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.kernel.verdict import Cause
 from tlaverify.language.semantics.naming import NamesAt
@@ -84,6 +86,8 @@ _SPLIT_CELLS: Final = 3
 """The number of open cells whose parts are tried.  A report explains as many."""
 _FORMULA_WIDTH: Final = 88
 """A formula is printed with an indentation, and should still fit into 100 columns."""
+_PAUSE: Final = 30
+"""The progress display takes at most one part in so many of the time."""
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
 
 
@@ -102,8 +106,21 @@ def check_candidate(
     invariant = conjunction([formula for _, formula in given])
     decider = make_decider(context, invariant, options.fixed_constants)  # it has split Next into actions
     system, kept = decider.system, decider.kept
-    types = find_missing_types(context.subject, decider, invariant, lambda: options.status("checking types"))
-    table = _fill_table(_Run(context, decider, given, split_candidate(system, given, kept, types), options))
+    report = partial(options.status, "checking types")
+    find_types = cache(partial(find_missing_types, context.subject, decider, invariant, report))
+
+    def require_no_types() -> None:
+        if find_types() is not None:
+            raise _TypesMissing
+
+    # A proof may do without the missing types, but a circuit cannot.  A file or --only may name their row.
+    needs_row = decider.is_decisive or options.wants_proof or options.only
+    if not needs_row and list_untyped(system, invariant) and not read_last_proof(context).pieces:
+        with suppress(_TypesMissing):
+            run = _Run(context, decider, given, split_candidate(system, given, kept), options)
+            return _fill_table(run, require_no_types)
+    typed = split_candidate(system, given, kept, find_types())
+    table = _fill_table(_Run(context, decider, given, typed, options))
     if _is_spoiled_by_types(table):
         quiet = replace(options, on_counterexample=lambda _: None)
         plain = _fill_table(_Run(context, decider, given, split_candidate(system, given, kept), quiet))
@@ -112,14 +129,15 @@ def check_candidate(
     return table
 
 
-def _fill_table(run: _Run) -> InductionTable:
+def _fill_table(run: _Run, find_types: Callable[[], None] | None = None) -> InductionTable:
     try:
-        run.check_assumptions()
+        run.cells.theorems.require_no_assumption()
         with suppress(_FirstFailure):
-            decide_cells(run.cells)
+            CellLoop(run.cells, find_types).decide_cells()
         if run.is_decided:
             run.certify()
         else:
+            run.check_assumptions()
             run.find_false_conjuncts()
             run.find_open_parts()
         run.check_model()
@@ -144,6 +162,10 @@ def _is_refuted(table: InductionTable) -> bool:
 
 class _FirstFailure(Exception):
     """Ends the work on the cells."""
+
+
+class _TypesMissing(Exception):
+    """Ends a run, so that another can begin with more types."""
 
 
 class _Run:
@@ -172,12 +194,11 @@ class _Run:
         self._violated: dict[str, ModelAnswer] = {}
         self._objection, self._vacuous, self._is_answered = "", "", False
         self._warnings, self._in_model = context.subject.warnings, ModelOutcome()
-        self._unmet: Sequence[Hypothesis] | None = None
-        """The assumptions for which no example is known."""
+        self._progress, self._next_look = "", 0.0
         # The table has its own search for counterexamples, which satisfy all conjuncts.
         own_options = replace(ALL_PASSES.apply(prover.options), hints=False)
         self._trials = replace(context.trials, checker=self._checker, options=own_options)
-        self._graph, cell_prover = ProofGraph(self._system), make_cell_prover(self._trials)
+        self._graph, cell_prover = ProofGraph(self._system), CellProver(self._trials)
         for conjunct in candidate.conjuncts:
             self._graph.propose(conjunct, Role.GOAL)
         self._builder = CellBuilder(self._problem, self._graph, self._trials.path.stem, cell_prover.operators)
@@ -195,7 +216,7 @@ class _Run:
         self._fixed = FixedCells(decider, invariant, search, self._show_progress, self._on_refuted)
         last = load_round(cache.modules, self._problem) if cache else Round()
         self._texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
-        self.cells = PremiseSearch(
+        self.cells = OpenTable(
             self._builder,
             cell_prover,
             self._fixed,
@@ -207,6 +228,7 @@ class _Run:
             options=options,
         )
         self._view = CellView(self.cells, self._module)
+        self._graph.plans.update(dict.fromkeys(self._view.keys, CellPlan()))
 
     @property
     def is_decided(self) -> bool:
@@ -214,13 +236,14 @@ class _Run:
         return all(map(self._fixed.suffices, self._graph.list_open_cells()))
 
     def check_assumptions(self) -> None:
-        """Refuse contradictory assumptions, and those that only the proof file makes."""
-        self.cells.theorems.require_no_assumption()
-        if not (self._options.fixed_constants and self._fixed.decider.constants.is_given):
-            self._unmet = self._search_unless_failed(
-                "contradiction",
-                lambda: require_consistent(self._problem, self._context.prover, is_brief=True),
-            )
+        """Refuse contradictory assumptions, for a table without a proof.  A counterexample satisfies them."""
+        if not self._has_given_constants and not self._fixed.refuted:
+            check = partial(require_consistent, self._problem, self._context.prover, is_brief=True)
+            self._search_unless_failed("contradiction", check)
+
+    @property
+    def _has_given_constants(self) -> bool:
+        return self._options.fixed_constants and self._fixed.decider.constants.is_given
 
     def certify(self) -> None:
         """Check the proved cells again as one proof, and make sure that the answer is not vacuous."""
@@ -235,7 +258,8 @@ class _Run:
             self.cells.theorems.audit(
                 u.name for u in self._builder.outline.own if u.keyword and u.name.isidentifier()
             )
-        if self._unmet and (unmet := require_consistent(self._problem, self._context.prover, work)):
+        check = partial(require_consistent, self._problem, self._context.prover, work)
+        if not self._has_given_constants and (unmet := self._search_unless_failed("contradiction", check)):
             self._warnings += (possibly_vacuous(None, unmet),)
         initial = [
             a for key, a in self._fixed.answers.items() if key.column == INIT and self._fixed.suffices(key)
@@ -314,7 +338,7 @@ class _Run:
             save_round(options.cache.modules, self._problem, self._view.make_round(self._texts))
         assumptions = list(self._problem.list_assumptions(self._list_unused_assumptions()))
         unsaid = guess_assumptions(self._problem) if needs_advice and not interrupted else ()
-        scope = self._builder.scope
+        scope, constants = self._builder.scope, self._fixed.decider.constants
         definitions = {name: row.definition for name, row in self._graph.rows.items()}
         rows = (
             ConjunctRow(
@@ -341,7 +365,7 @@ class _Run:
             untyped=tuple(v.name for v in self._system.variables if v not in self._typed),
             properties=tuple(list_properties(self._context, self._given)),
             added_types=self._candidate.added,
-            constants=self._fixed.decider.constants,
+            constants=FixedConstants() if is_proved and not constants.is_given else constants,
             only_model=options.fixed_constants,
             is_answered=is_answered,
             draft=self._write_file() if options.wants_proof and not is_proved else None,
@@ -387,12 +411,16 @@ class _Run:
         self._show_progress()
 
     def _show_progress(self) -> None:
-        rows: LiveCells = {}
-        for key in self._view.keys:
-            rows.setdefault(key.conjunct, []).append(self._view.find_status(key))
-        decided = len(self.cells.keys) - sum(not self._fixed.suffices(key) for key in self.cells.list_open())
-        self._options.on_cells(rows)
-        self._options.status(f"cells decided: {decided} of {len(self.cells.keys)}")
+        """Each look visits all cells, so a large table gets few."""
+        if (began := time.monotonic()) >= self._next_look:
+            rows: LiveCells = {}
+            for key in self._view.keys:
+                rows.setdefault(key.conjunct, []).append(self._view.find_status(key))
+            self._options.on_cells(rows)
+            left = sum(not self._fixed.suffices(key) for key in self.cells.list_open())
+            self._progress = f"cells decided: {len(self.cells.keys) - left} of {len(self.cells.keys)}"
+            self._next_look = began + _PAUSE * (time.monotonic() - began)
+        self._options.status(self._progress)
 
     def _list_unused_assumptions(self) -> set[Term]:
         """The assumptions from the TLC model on which no answer rests.  A counterexample satisfies all."""
@@ -415,7 +443,7 @@ class _Run:
         return [formula for _, formula in self._problem.list_assumptions(self._list_unused_assumptions())]
 
     def _list_omitted(self) -> dict[CellKey, str]:
-        return {key: self._view.lemmas[key] for key in self._graph.list_open_cells()}
+        return {key: self._view.name_lemma(key) for key in self._graph.list_open_cells()}
 
     def _write_file(self) -> str:
         question, folder = self._context.question, self._trials.path.parent

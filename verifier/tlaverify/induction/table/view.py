@@ -11,7 +11,7 @@ from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
 from tlaverify.induction.graph.cells import CellKey, CellPlan, deduplicate
 from tlaverify.induction.table.columns import Column, list_columns
-from tlaverify.induction.table.premises import PremiseSearch
+from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.rounds import Round, list_proved_plans
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
 from tlaverify.induction.table.written.table_proof import TableProof
@@ -44,16 +44,23 @@ def select_cells(rows: Sequence[str], columns: Sequence[Column], only: Sequence[
 
 
 class CellView:
-    """``keys`` has all cells, and ``lemmas`` the name under which a proof module would leave each open."""
+    """``keys`` has all cells, and ``parts`` says for some open ones which cases are open."""
 
-    def __init__(self, cells: PremiseSearch, proof: TableProof) -> None:
+    def __init__(self, cells: OpenTable, proof: TableProof) -> None:
         self._cells, self._fixed, self._graph = cells, cells.fixed, cells.builder.graph
         self.columns: Final = list_columns(self._graph.system)
         self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
         self.parts: Final[dict[CellKey, tuple[str, ...]]] = {}
-        self.lemmas: Final[dict[CellKey, str]] = {}
-        for key in self.keys:
-            self.lemmas[key] = proof.name_lemma(key, self.columns[key.column].name, {*self.lemmas.values()})
+        self._proof: Final = proof
+        self._lemmas: Final[dict[CellKey, str]] = {}
+        self._taken: Final[set[str]] = set()
+
+    def name_lemma(self, key: CellKey) -> str:
+        """The name under which a proof module would leave the cell open."""
+        if key not in self._lemmas:
+            self._lemmas[key] = self._proof.name_lemma(key, self.columns[key.column].name, self._taken)
+            self._taken.add(self._lemmas[key])
+        return self._lemmas[key]
 
     def find_status(self, key: CellKey) -> CellStatus | None:
         """None if nothing has been tried yet."""
@@ -77,7 +84,7 @@ class CellView:
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)
-        cell = replace(cell, lemma=self.lemmas[key], parts=self.parts.get(key, ()))
+        cell = replace(cell, lemma=self.name_lemma(key), parts=self.parts.get(key, ()))
         if status is CellStatus.COUNTEREXAMPLE:
             is_new = key not in self._cells.last.counterexamples
             return replace(

@@ -11,10 +11,10 @@ from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import build_typing
-from tlaverify.induction.table.ladder import make_cell_prover
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
@@ -86,9 +86,11 @@ def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
         case Aim.ENTRY | Aim.REPORT:
             return None
         case Aim.SEARCH:
-            return next(
-                (key for key in keys if not proof.prover.search_cell(proof, key, prove_open_steps)), None
-            )
+            for key in keys:
+                proof.prover.try_plans(proof, {key: proof.prover.search_plans(proof, key, prove_open_steps)})
+                if key not in proof.graph.proved:
+                    return key
+            return None
         case Aim.IMPLICATION:
             keys = [key for key in keys if key == CellKey(proof.target.name, NEXT)]
             if keys and proof.target == proof.types:  # each lemma assumes the types, so none can imply them
@@ -125,9 +127,7 @@ def _find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term],
     if column > INIT:  # an action seldom breaks a fact about variables that it leaves alone
         assigned = get_dependencies(system).assigned[system.actions[column - 1].closed]
         likely = [fact for fact in facts if assigned & {*variables_in(fact, system.definitions)}] or likely
-    prover = make_cell_prover(
-        model.prover.trials
-    )  # no proof should reuse these plans, which cite all assumptions
+    prover = CellProver(model.prover.trials)  # no proof should reuse these plans, which cite all assumptions
     for suspects in (likely, facts):
         keys = {fact: CellKey(parts[fact].name, column) for fact in suspects}
         graph.plans.update(dict.fromkeys(keys.values(), plan))

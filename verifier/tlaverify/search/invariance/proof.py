@@ -13,12 +13,12 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
 from tlaverify.induction.graph.names import name_lemma
+from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.simplify import simplify_lemma
 from tlaverify.induction.problem.types import build_typing
-from tlaverify.induction.table.ladder import make_cell_prover
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.term import Term, is_builtin
@@ -120,7 +120,7 @@ class InvariantProof(CellBuilder):
         else:  # a consequence adds nothing as a premise
             needs = [name for name in self.graph.conjuncts if name != target or not implied]
         premises = deduplicate((types, *needs, own))
-        # Cells about quorums climb the ladder, where further quantifiers would mislead the solvers.
+        # Cells about quorums get many attempts, in which further quantifiers would mislead the solvers.
         is_plain = key.column != NEXT and not any(self._list_needs(types, NEXT, proposal))
         primed = () if key.conjunct == types or is_plain else (types,)
         self.graph.plans[key] = self._add_facts(key, CellPlan(premises, primed), proposal)
@@ -175,7 +175,7 @@ class GraphView:
     def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
         self.whole: Final = whole or ModelGraph(problem.system)
         self.whole.taken.update(problem.system.module.scope.names)
-        self.prover: Final = make_cell_prover(trials, self._write_ground_proof)
+        self.prover: Final = CellProver(trials, self._write_ground_proof)
         self._ground: GroundLemmas | None = None
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))

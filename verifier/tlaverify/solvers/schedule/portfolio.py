@@ -14,7 +14,7 @@ A portfolio is a TOML file:
     budget = 2.0                  # nominal seconds for each query
     seed = 1                      # added to the run's seed
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
-    extra = true                  # its work does not count towards the total
+    extra = true                  # its work does not count towards the total; a trial leaves it out
 """
 
 from __future__ import annotations

@@ -237,12 +237,20 @@ class PortfolioRun:
                 return self._temporal(step)
             case "finite":
                 return self._search_counterexample()
+        if step.extra and self._skips_extra_passes():
+            return None
         spent, written = self.spent, self.written
         verdict = self._smt(step)
         if step.extra:
             self.extra += self.spent - spent + self.written - written
             self.spent, self.written = spent, written
         return verdict
+
+    def _skips_extra_passes(self) -> bool:
+        """A trial gets one only if it asks for it.  After a text that was too large, theirs would be, too."""
+        plan = self.tools.plan
+        has_others = any(p.kind == "smt" and not p.extra for p in plan.portfolio.passes)
+        return (plan.trial and has_others) or any(self.wasted.values())
 
     def _has_ordinary_pass(self) -> bool:
         return any(p.kind == "smt" and not p.after_budget for p in self.tools.plan.portfolio.passes)

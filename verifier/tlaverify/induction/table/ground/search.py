@@ -1,4 +1,4 @@
-"""Try ground proofs for open cells.  ``table/ladder.py`` gives the order."""
+"""Try ground proofs for open cells.  ``table/loop.py`` gives the order."""
 
 from __future__ import annotations
 
@@ -76,16 +76,15 @@ class GroundSearch:
         return self._consequences.get(name) is not None
 
     def instantiate_at_constants(self, key: CellKey) -> Iterator[CellPlan]:
-        return self._prove(self._state_claim(key), (_INSTANCES, *_COUNTING, _MONOTONY))
-
-    def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
-        return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)
-
-    def split_into_cases(self, key: CellKey) -> Iterator[CellPlan]:
         claim = self._state_claim(key)
+        yield from self._prove(claim, (_INSTANCES, *_COUNTING, _MONOTONY))
+        # An action changes little, so most cases need only the goal itself.
         if claim in self._proofs and self._proofs[claim].is_large:
             longer = (replace(tactic, efforts=(LONGER,)) for tactic in _COUNTING)
             yield from self._prove(claim, (_FRAME, _INSTANCES, *longer), by_cases=True)
+
+    def prove_by_stability(self, key: CellKey) -> Iterator[CellPlan]:
+        return prove_by_stability(self._theory.notation, key, self._state_claim(key).premises)
 
     def keep_quantifiers(self, key: CellKey) -> Iterator[CellPlan]:
         claim = self._state_claim(key)

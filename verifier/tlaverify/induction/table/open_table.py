@@ -1,0 +1,93 @@
+"""What is known about the cells of a table.  Tactics read it, and ``loop.py`` changes it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property, partial
+from typing import TYPE_CHECKING
+
+from tlaverify.encodings.horizon import needs_skolem_function
+from tlaverify.induction.graph.builder import CellBuilder
+from tlaverify.induction.graph.cells import INIT, CellKey, CellPlan
+from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.prover import CellProver
+from tlaverify.induction.problem.families import guess_family_facts, guess_family_operator_facts
+from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.rounds import Round
+from tlaverify.induction.table.written.theorems import UserTheorems
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
+
+if TYPE_CHECKING:
+    from tlaverify.induction.table.ground.search import GroundSearch
+
+
+@dataclass
+class OpenTable:
+    """The attributes are valid at any time, also after Ctrl-C.  What is costly is computed when first read.
+
+    typed    the conjuncts that give variables their types.
+    last     the round before this one.
+    new_rows  the conjuncts that it did not have.
+    keys     the cells that the user has asked for.
+    skipped  the open cells that get no further attempt.
+    """
+
+    builder: CellBuilder
+    prover: CellProver
+    fixed: FixedCells
+    theorems: UserTheorems
+    typed: Sequence[str]
+    last: Round
+    new_rows: Collection[str]
+    keys: Sequence[CellKey]
+    options: InductiveOptions
+    skipped: set[CellKey] = field(default_factory=set)
+
+    @property
+    def graph(self) -> ProofGraph:
+        return self.builder.graph
+
+    def is_open(self, key: CellKey) -> bool:
+        return not (key in self.skipped or key in self.fixed.refuted or self.graph.find_proved_plan(key))
+
+    def list_open(self) -> list[CellKey]:
+        return list(filter(self.is_open, self.keys))
+
+    def make_plan(self, key: CellKey, names: Collection[str] = ()) -> CellPlan:
+        """A plan that assumes the named conjuncts and the cell's own.  An action also assumes the types."""
+        wanted = {key.conjunct, *names}
+        if key.column != self.graph.stuttering_column:
+            wanted.update(self.typed)
+        premises = () if key.column == INIT else tuple(name for name in self.graph.rows if name in wanted)
+        return CellPlan(premises, facts=self.builder.sizes.choose_first(key, premises))
+
+    @cached_property
+    def universal(self) -> list[str]:
+        r"""The conjuncts whose instances create no witness, as ``\A x : \E y : P`` would."""
+        unfold = partial(unfold_head, definitions=self.graph.system.own)
+        return [
+            n for n, row in self.graph.rows.items() if not needs_skolem_function(row.formula, True, unfold)
+        ]
+
+    @cached_property
+    def has_quorums(self) -> bool:
+        """Whether facts about quorums that hold in small instances are proved.  They mention no variable."""
+        problem = self.builder.problem
+        with suppress(NotExplored):
+            instances = [small_instances(problem.system, size, explores=False)[0] for size in (3, 2)]
+            of_operators = guess_family_operator_facts(instances, problem.typing.types)
+            self.prover.prove_conjectures(
+                self.builder, of_operators | guess_family_facts(instances, [problem.goal])
+            )
+        return bool(self.graph.families)
+
+    @cached_property
+    def ground(self) -> GroundSearch:
+        from tlaverify.induction.table.ground.search import GroundSearch  # imported late: few tables need it
+
+        return GroundSearch(self.builder, self.prover.trials, self.fixed, self.typed)

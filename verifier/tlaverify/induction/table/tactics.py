@@ -1,0 +1,158 @@
+"""The ways to prove a cell.  ``loop.py`` lists them in order.
+
+A tactic yields plans for one cell, and is resumed only after its last plan has failed.  A plan that gives the
+same step as an earlier one costs nothing.  ``bench/ablation.md`` names an input that needs each tactic.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
+from tlaverify.induction.graph import attempts
+from tlaverify.induction.graph.attempts import MOST_PASSES, OpenCell, add_assumptions
+from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan
+from tlaverify.induction.graph.prover import MAX_OPEN_STEPS
+from tlaverify.induction.table.open_table import OpenTable
+
+_PLAIN: Final = Effort("first", 0.5, ("typed-def",))
+_SHARE_OF_ROW: Final = 0.05
+"""What each row adds to the effort for a column.  That is about a third of what its own step would cost."""
+_TWINS: Final = Effort("", 0.6, ("typed-twins",))
+_UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
+_MARKS: Final = Effort("", 0.95, ("typed-marks",))
+"""Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
+
+
+def recall_last_round(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """After an edit, most plans of the last run still work, and their results are cached."""
+    plan = table.last.plans.get(key)
+    if plan and set(plan.premises) <= table.graph.rows.keys():
+        yield replace(plan, quorums=plan.quorums and table.has_quorums)
+
+
+def cite_stated_cell(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The user has proved a cell by hand only because all else has failed."""
+    if key.conjunct != WHOLE:
+        yield from table.theorems.list_direct_plans(key)
+
+
+def prove_column(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """One step for a whole column encodes its action only once."""
+    if key.conjunct != WHOLE:
+        return
+    rows, earlier = tuple(table.graph.rows), [CellKey(WHOLE, column) for column in range(1, key.column)]
+    factor = _PLAIN.factor
+    # If the conjuncts have misled the solver in all columns so far, they will again.
+    if not earlier or not table.graph.proved.isdisjoint(earlier):
+        factor = min(factor + _SHARE_OF_ROW * len(rows), attempts.LONGER.factor)
+    yield (plan := CellPlan(rows, effort=replace(_PLAIN, factor=factor)))
+    if _is_cut_short(table, key, plan):
+        plan = replace(plan, effort=replace(_TWINS, factor=_MARKS.factor))
+    yield add_assumptions(table.builder, key, plan)
+
+
+def assume_no_witnesses(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """Most cells need only their own conjunct and universal ones.  Such a query ends quickly."""
+    # The smallest step is the cheapest, and survives most edits.
+    yield CellPlan(table.make_plan(key).premises, effort=_TWINS)
+    for effort in (_TWINS, _UNTYPED_MARKS):
+        yield _make_plain_plan(table, key, table.universal, effort)
+
+
+def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """That takes less time than the circuits that select premises."""
+    for effort in (_MARKS, _PLAIN):
+        yield _make_plain_plan(table, key, [*table.graph.rows], effort)
+
+
+def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The conjuncts that a cell needs for fixed constants mostly suffice for all."""
+    plan = replace(_make_core_plan(table, key), facts=())
+    yield plan
+    if _open_cell(table, key, plan).needs_instances:
+        yield replace(plan, effort=FIRST_PASSES)
+
+
+def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A conjunct that others imply needs one proof, and none for each action."""
+    if not table.options.only:
+        yield from table.ground.derive_in_one_state(key)
+
+
+def prove_by_stability(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """No solver finds an induction, and most recursive predicates in invariants just stay true."""
+    return table.ground.prove_by_stability(key)
+
+
+def instantiate_at_constants(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """Counts, sums and queues are easy once a proof has named its processes, and chosen instances."""
+    return table.ground.instantiate_at_constants(key)
+
+
+def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The user's theorems have the ideas that solvers lack, but each choice of them takes a query."""
+    return table.theorems.list_plans(key)
+
+
+def cite_guessed_facts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """Theorems about quorums, folds and choices replace their definitions.  Proving them takes seconds."""
+    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
+    yield plan
+    yield from attempts.cite_other_facts(cell := _open_cell(table, key, plan))
+    yield from attempts.try_other_encodings(cell)
+
+
+def keep_quantifiers(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """An argument about quorums follows a chain of messages, whose numbers no trigger matches."""
+    return table.ground.keep_quantifiers(key)
+
+
+def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A conjunct that is proved for the action may already have the hard part of the argument."""
+    finished = tuple(table.graph.list_finished(key))
+    if key.column != INIT and not set(finished) <= set(table.typed):
+        yield add_assumptions(table.builder, key, CellPlan(primed=finished, quorums=table.has_quorums))
+        yield from table.ground.assume_next_state(key)
+
+
+def wait_longer(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A solver that ran out of resources may only need more, and a core may lack a premise."""
+    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
+    yield from attempts.cite_triggered_facts(cell := _open_cell(table, key, plan))
+    yield from attempts.try_harder(cell)
+    yield replace(plan, effort=MOST_PASSES)
+
+
+def run_all_passes(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """A cell is unknown only if it fails with the budget of an ordinary step."""
+    plan = replace(_make_core_plan(table, key), quorums=table.has_quorums)
+    return attempts.run_all_passes(_open_cell(table, key, plan))
+
+
+def search_proof(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The last few cells may need a proof of several steps, which takes seconds to find."""
+    prove_steps = table.options.prove_steps
+    if prove_steps and len(table.list_open()) <= MAX_OPEN_STEPS:
+        yield from table.prover.search_plans(table.builder, key, prove_steps)
+
+
+def _make_plain_plan(table: OpenTable, key: CellKey, names: list[str], effort: Effort) -> CellPlan:
+    """It cites no theorem about operators, because those take seconds to guess and to prove."""
+    return add_assumptions(table.builder, key, CellPlan(table.make_plan(key, names).premises, effort=effort))
+
+
+def _make_core_plan(table: OpenTable, key: CellKey) -> CellPlan:
+    effort = attempts.choose_first_effort(table.builder, key)
+    return add_assumptions(table.builder, key, replace(table.graph.plans[key], effort=effort))
+
+
+def _is_cut_short(table: OpenTable, key: CellKey, plan: CellPlan) -> bool:
+    failure = table.prover.find_failure(table.builder, key, plan)
+    return failure is None or failure.is_cut_short
+
+
+def _open_cell(table: OpenTable, key: CellKey, plan: CellPlan) -> OpenCell:
+    return OpenCell(table.builder, key, plan, _is_cut_short(table, key, plan))
