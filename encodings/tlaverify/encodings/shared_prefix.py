@@ -27,7 +27,6 @@ from tlaverify.encodings.smt import FALSE, Expr
 from tlaverify.encodings.statement import SmtAssertion, assertion_of
 from tlaverify.encodings.stating import EVERYTHING, Stating
 from tlaverify.encodings.twins import creates_witnesses, hash_shape, with_twin_triggers, without_witnesses
-from tlaverify.kernel.branch import SKOLEM
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.rules import RuleError, separate
@@ -135,7 +134,7 @@ class SharedPrefix:
             if any("|" in name or "\\" in name for name in names):
                 raise RuleError("the name of an assertion is no SMT-LIB symbol")
             if self._options.marks:
-                statements = [*map(partial(self._guide, goal.goal), hypotheses, statements)]
+                statements = [*map(partial(self._guide, goal), hypotheses, statements)]
             if self._options.twins:
                 ends = [*map(with_twin_triggers, ends)]
             whole = [*statements, *map(assertion_of, ends)]
@@ -145,13 +144,13 @@ class SharedPrefix:
         finally:
             self._turn_back(here)
 
-    def _guide(self, goal: Term, hypothesis: Term, statement: SmtAssertion) -> SmtAssertion:
+    def _guide(self, goal: OpenSequent, hypothesis: Term, statement: SmtAssertion) -> SmtAssertion:
         """Keep a hypothesis that creates witnesses from doing so without end."""
         if not creates_witnesses(statement.assertion):
             return statement
-        if _is_about_constants(hypothesis):
+        if _is_about_constants(hypothesis, goal.constants):
             return assertion_of(without_witnesses(statement.assertion))
-        if self._options.twins and hash_shape(hypothesis) in map(hash_shape, conjuncts(goal)):
+        if self._options.twins and hash_shape(hypothesis) in map(hash_shape, conjuncts(goal.goal)):
             return assertion_of(with_twin_triggers(statement.assertion))
         return statement
 
@@ -223,9 +222,9 @@ class SharedPrefix:
 
 
 @lru_cache(1024)
-def _is_about_constants(hypothesis: Term) -> bool:
+def _is_about_constants(hypothesis: Term, witnesses: tuple[Symbol, ...]) -> bool:
     """Whether it is like an ASSUME: it mentions neither a variable nor the parameter of an action."""
-    return not any(s.kind is Kind.VARIABLE or s.scope == SKOLEM for s in symbols_in(hypothesis))
+    return not any(s.kind is Kind.VARIABLE or s in witnesses for s in symbols_in(hypothesis))
 
 
 def _marked(enc: Encoder, hypothesis: Term, e: Expr) -> Expr:
