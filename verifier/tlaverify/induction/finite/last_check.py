@@ -10,6 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from itertools import islice, pairwise
 from random import Random
 from typing import Final
@@ -189,15 +190,31 @@ class LastCheck:
         One conjunct that is too costly, such as Apalache's types with ``\\E A \\in SUBSET S``, must not
         keep the others from being tested.
         """
-        parts = list(all_conjuncts(formula, self._instance.own_definitions))
+        parts = [*map(self._remember, all_conjuncts(formula, self._instance.own_definitions))]
 
         def holds(*states: Row) -> bool | None:
-            values = {self._evaluate(part, states) for part in parts}
+            values = {part(states) for part in parts}
             if False in values:
                 return False
             return None if None in values else True
 
         return holds
+
+    def _remember(self, formula: Term) -> Callable[[Sequence[Row]], bool | None]:
+        """Most steps leave the variables of a conjunct alone, so it needs one value for many states."""
+        reads = self._instance.reads(formula)
+        if reads.after or self._instance.reads_run(formula):
+            return partial(self._evaluate, formula)
+        read = [number for number, variable in enumerate(self._system.variables) if variable in reads.now]
+        known: dict[Row, bool | None] = {}
+
+        def evaluate(states: Sequence[Row]) -> bool | None:
+            key = tuple([states[0][number] for number in read])
+            if key not in known:
+                known[key] = self._evaluate(formula, states)
+            return known[key]
+
+        return evaluate
 
     def _evaluate(self, formula: Term, states: Sequence[Row]) -> bool | None:
         """Each formula has a budget.  The more iterations it needs in a state, the fewer states it gets."""

@@ -78,15 +78,19 @@ class AssumptionFilter:
     def _list_intended(self) -> Iterator[Term]:
         """The ASSUMEs of instantiated modules that need no proof.
 
-        Those of a module that defines whole actions belong to the specification.  Any other must not narrow
-        the module's own ASSUMEs, and is only a guess unless the steps use that module.
+        Those of a module that defines both the initial states and steps belong to the specification.  Any
+        other must not narrow the module's own ASSUMEs, and is only a guess unless the steps use that module.
         """
         system, own = self._system, StatedConstants(self._system, instances=False)
-        used = (system.own.get(s) for s in symbols_in(system.next, system.own) if s.level is Level.ACTION)
-        helping = {definition.place.path for definition in used if definition and definition.place}
-        defining = {action.place.path for action in system.actions}
+
+        def list_files(formula: Term, level: Level) -> set[str]:
+            used = (system.own.get(s) for s in symbols_in(formula, system.own) if s.level is level)
+            return {definition.place.path for definition in used if definition and definition.place}
+
+        stepping = list_files(system.next, Level.ACTION)
+        defining = stepping & list_files(system.init, Level.STATE)
         for formula, fact in list_instantiated_assumptions(system.module).items():
-            may_stand = self._may_guess or fact.place.path in helping
+            may_stand = self._may_guess or fact.place.path in stepping
             if fact.place.path in defining or (may_stand and not own.speak_about(formula)):
                 yield formula
 
